@@ -133,6 +133,24 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            slo: 0.02 | 10000 | 180 | true
+            slo: 0.02 | 10000 | 300 | false
+            slo: 0.001 | 10000 | 90 | true
+            critical: true | 200 | 4 | true
+            critical: true | 10000 | 180 | false
+            """)
+    void without_a_baseline_errors_may_reach_the_slo_or_the_margin_and_exceed_it_by_chance(String field, long users,
+            long errors, boolean recovered) {
+        RegionPolicy policy = JudgedUsers.subject("{blueGreen: {}}",
+                "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.01}, " + field + "}", "30s")
+                .policy();
+        var recovery = new Recovery(0, List.of(), new ArmWindow(users, errors, List.of(), LabelCounts.NONE));
+
+        assertThat(recovery.result(policy).orElseThrow().recovered()).isEqualTo(recovered);
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, false", "380, true"})
     void a_small_rate_is_held_to_its_relative_margin(long right, boolean recovered) {
         RegionPolicy policy = JudgedUsers.subject("{abTest: {}}",

@@ -67,7 +67,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
      * without it; a latency or a mean if it is within {@code promoteWithin}, or half again as much.
      * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out, and so is a
      * quantile or mean of fewer than {@value #ENOUGH} users, whose spread is unknown; if nobody remembers any
-     * whose labels come within the window, errors are compared with none, and nothing else is judged. Users are not well while more than one in twenty finds no room or gives up in the queue.
+     * whose labels come within the window, errors may reach that margin or the {@code slo}, and nothing else is judged. Users are not well while more than one in twenty finds no room or gives up in the queue.
      *
      * @return nothing while too few requests came to tell
      */
@@ -120,10 +120,12 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     }
 
     private Figure errors(RegionPolicy policy) {
-        double tolerance = Gating.metrics(policy).stream()
+        double allowed = Gating.metrics(policy).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS).findFirst()
-                .map(Recovery::tolerance).orElse(DEFAULT_TOLERANCE);
-        return rate("error_rate", seen.errors(), seen.requests(), ArmCounts.NONE, tolerance);
+                .map(rule -> Math.max(tolerance(rule), rule.slo().orElse(BigDecimal.ZERO).doubleValue()))
+                .orElse(DEFAULT_TOLERANCE);
+        return figure("error_rate", seen.errors(), seen.requests(), 0,
+                allowed + STANDARD_ERRORS * rateError(allowed, seen.requests()));
     }
 
     private Optional<Figure> rate(MetricRule rule) {
@@ -146,9 +148,12 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
 
     private static Figure rate(String name, long bad, long trials, ArmCounts baseline, double tolerance) {
         double before = baseline.bad() / (double) Math.max(1, baseline.n());
+        return figure(name, bad, trials, before, before + tolerance + STANDARD_ERRORS
+                * StrictMath.hypot(rateError(before, trials), rateError(before, baseline.n())));
+    }
+
+    private static Figure figure(String name, long bad, long trials, double before, double limit) {
         double rate = bad / (double) trials;
-        double limit = before + tolerance + STANDARD_ERRORS
-                * StrictMath.hypot(rateError(before, trials), rateError(before, baseline.n()));
         return new Figure(rate <= limit,
                 String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before, at most %.2f %% is well",
                         name, 100 * rate, trials, 100 * before, 100 * limit));
