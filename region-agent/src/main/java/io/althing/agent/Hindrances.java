@@ -35,6 +35,7 @@ final class Hindrances {
     private final RolloutAnalysis.Subject subject;
     /** The versions whose latest answers had no latencies; a check without answers changes nothing. */
     private final Set<Arm> untimed = EnumSet.noneOf(Arm.class);
+    private final Breakdown breakdown = new Breakdown();
     private LabelTrust labels;
     private LabelTrust latestLabels = LabelTrust.NONE;
     private Room room = Room.UNKNOWN;
@@ -83,6 +84,7 @@ final class Hindrances {
         room = visits.map(room::plus).orElse(Room.UNKNOWN);
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
                 new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
+        breakdown.check(came);
         unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
@@ -145,7 +147,12 @@ final class Hindrances {
     /** The first of those that show only beside the counts so far, for people. */
     Optional<String> beside(Check.Totals totals) {
         return lostUsers(totals).or(this::usersOfAnOutage)
-                .or(() -> failures.flatMap(monitored -> errorsOfStable(totals).flatMap(monitored::beside)));
+                .or(() -> failures.flatMap(monitored -> errorsOfStable(totals).flatMap(monitored::beside)))
+                .or(breakdown::found);
+    }
+
+    boolean brokenDown() {
+        return breakdown.found().isPresent();
     }
 
     private Optional<ArmCounts> errorsOfStable(Check.Totals totals) {

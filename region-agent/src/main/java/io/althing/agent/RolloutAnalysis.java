@@ -326,7 +326,7 @@ final class RolloutAnalysis {
                 step < 0 || explored().isPresent() ? chosen : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
-                ofStep.filter(hindrances::bypassed).isPresent());
+                ofStep.filter(hindrances::bypassed).isPresent(), hindrances.brokenDown());
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

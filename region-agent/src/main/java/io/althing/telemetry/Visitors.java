@@ -12,6 +12,7 @@ final class Visitors {
     private long unanswered;
     private long replaced;
     private long excused;
+    private long failed;
 
     synchronized void came(RequestOutcome request, boolean byOther) {
         long id = LongSet.hash(request.unit()) | 1;
@@ -25,6 +26,7 @@ final class Visitors {
         unanswered += request.counts() && !leftOnlyVersion(request) ? 0 : 1;
         replaced += byOther ? 1 : 0;
         excused += request.failed() && !request.counts() ? 1 : 0;
+        failed += request.failed() && request.counts() ? 1 : 0;
     }
 
     /** After a rollback nothing else shows such users. Beside a canary they are {@link Leavers}. */
@@ -33,12 +35,13 @@ final class Visitors {
     }
 
     synchronized Visits.Count drain() {
-        var count = new Visits.Count(arrivals, unanswered, replaced, excused);
+        var count = new Visits.Count(arrivals, unanswered, replaced, excused, failed);
         seen.clear();
         arrivals = 0;
         unanswered = 0;
         replaced = 0;
         excused = 0;
+        failed = 0;
         return count;
     }
 }

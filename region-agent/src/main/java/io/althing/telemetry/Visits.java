@@ -39,9 +39,15 @@ public record Visits(Count stable, Count canary, Count canaryInStep, Count canar
      * @param unanswered how many of them their version did not answer though nobody blames it
      * @param replaced how many count although they had the other version's answer, since their own was late or failed
      * @param excused how many of the unanswered their version failed while the other had trouble, too
+     * @param failed how many their version failed, and is to blame for it; a restart forgets them
      */
-    public record Count(long arrivals, long unanswered, long replaced, long excused) {
+    public record Count(long arrivals, long unanswered, long replaced, long excused, long failed) {
         public static final Count NONE = new Count(0, 0);
+
+        /** A count that does not tell for whom the version is to blame. */
+        public Count(long arrivals, long unanswered, long replaced, long excused) {
+            this(arrivals, unanswered, replaced, excused, 0);
+        }
 
         /** A count in which no answer was late or failed. */
         public Count(long arrivals, long unanswered) {
@@ -50,7 +56,7 @@ public record Visits(Count stable, Count canary, Count canaryInStep, Count canar
 
         public Count plus(Count other) {
             return new Count(arrivals + other.arrivals, Math.max(0, unanswered + other.unanswered),
-                    replaced + other.replaced, excused + other.excused);
+                    replaced + other.replaced, excused + other.excused, failed + other.failed);
         }
     }
 

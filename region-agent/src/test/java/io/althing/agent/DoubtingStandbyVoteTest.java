@@ -54,7 +54,7 @@ class DoubtingStandbyVoteTest extends UsersStory {
         policy(SHORT, BRISK, ERRORS, "monitoring: {duration: 3s}");
         Station standby = standby();
         RolloutId id = monitored();
-        standby.users().failing = 1;
+        standby.users().failing = 0.3;
         world.until("promoted", () -> world.part(id, AP).phase() == RegionRollout.Phase.PROMOTED);
         world.passes(500);
         standby.restart();

@@ -53,7 +53,9 @@ final class Findings {
         RegionRollout part = place.part();
         return FeatureLevel.agreed(state) >= FeatureLevel.REACH && part.findings().contains(Finding.INCONCLUSIVE)
                 && place.policy().analysis().onInconclusive() == RegionPolicy.OnInconclusive.PAUSE
-                && part.phase() == RegionRollout.Phase.CANARY && part.passed() < part.step();
+                && (part.phase() == RegionRollout.Phase.CANARY
+                        || (part.compares() && FeatureLevel.agreed(state) >= FeatureLevel.FREEZES))
+                && part.passed() < part.step();
     }
 
     private static Outcome taken(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command) {

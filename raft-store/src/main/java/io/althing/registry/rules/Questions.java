@@ -27,7 +27,7 @@ final class Questions {
     }
 
     private static Optional<Question> of(RegistryState state, RegionRollout part) {
-        return part.phase() == RegionRollout.Phase.CANARY
+        return part.compares()
                 ? state.get(Table.QUESTIONS, Table.key(part.rollout(), part.region()))
                 : Optional.empty();
     }

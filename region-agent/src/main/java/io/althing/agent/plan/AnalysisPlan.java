@@ -181,6 +181,9 @@ final class AnalysisPlan {
         boolean over = monitoringMayEnd(now, part) && state.result() != AnalysisState.AnalysisResult.ROLLBACK
                 && !FindingPlan.untold(part, state)
                 && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
+        if (over && keepsPrevious(part, state)) {
+            return stops(part.policy()) ? FindingPlan.tell(now, part, Finding.INCONCLUSIVE, state.words()) : List.of();
+        }
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
         return over
                 ? report(now, part, part.policy().steps().size(),
@@ -188,6 +191,11 @@ final class AnalysisPlan {
                                 state.evidence().metrics()),
                         true, state.figures())
                 : List.of();
+    }
+
+    /** Whether the monitoring goes on, since the previous version answers for one that has broken down. A person may pass it like a step. */
+    static boolean keepsPrevious(RegionView.Part part, AnalysisState state) {
+        return state.brokenDown() && part.part().passed() < part.part().step();
     }
 
     static boolean monitoringMayEnd(AgentPlan.Situation now, RegionView.Part part) {

@@ -118,7 +118,7 @@ public final class RollCallPlan {
                 !analyses.isEmpty() && analyses.stream().allMatch(state -> unusedInStep(now, state)));
     }
 
-    /** After the steps, doubts keep the leader from voting for the version, but not from ending a monitoring. */
+    /** After the steps, doubts keep the leader from voting for the version, but only a breakdown keeps it from ending a monitoring. */
     private static boolean doubts(AgentPlan.Situation now, RegionView.Part part) {
         Optional<AnalysisState> checked = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
                 .filter(state -> state.result() != AnalysisState.AnalysisResult.NONE);
@@ -126,7 +126,9 @@ public final class RollCallPlan {
         return checked
                 .map(state -> holdsUp(part, state) || (!inStep && RollbackVotePlan.objects(now, part.rollout(), state)))
                 .orElseGet(() -> stillDoubts(now, part))
-                && (checked.flatMap(SafetyPlan::cause).isPresent() || !AnalysisPlan.monitoringMayEnd(now, part));
+                && (checked.flatMap(SafetyPlan::cause).isPresent()
+                        || checked.filter(state -> AnalysisPlan.keepsPrevious(part, state)).isPresent()
+                        || !AnalysisPlan.monitoringMayEnd(now, part));
     }
 
     /** Only a check ends a doubt, also after a restart. An agent that cannot serve the model takes none. */
