@@ -20,6 +20,7 @@ import io.althing.store.Receipt;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -38,7 +39,8 @@ final class FreezeResource implements Resource {
         routes.operation("listFreezes",
                 call -> call.read(state -> Freeze.active(state, StepGates.clock(state, Instant.now()).time()))
                         .map(read -> call.fresh(read,
-                                Answer.ok(Pages.whole(read.value().stream().map(call.wire()::json).toList())))));
+                                Answer.ok(Pages.whole(read.value().stream().sorted(Comparator.comparing(Freeze::since))
+                                        .map(call.wire()::json).toList())))));
         routes.operation("freezeRollouts", this::freeze);
         routes.operation("unfreezeRollouts", call -> call
                 .propose(call.command(UnfreezeRollouts.class,
