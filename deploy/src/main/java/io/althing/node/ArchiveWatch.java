@@ -47,11 +47,21 @@ final class ArchiveWatch implements Archive, AutoCloseable {
                     + " audit entries were moved to a cold store: name it under audit.cold");
         }
         var watch = new ArchiveWatch(store, config.audit().cold());
-        watch.cold.ifPresent(place -> {
-            var unused = watch.thread.scheduleWithFixedDelay(() -> watch.moveOld(place.keep()), 10, 60,
-                    TimeUnit.SECONDS);
-        });
+        var unused = watch.thread.scheduleWithFixedDelay(
+                () -> watch.cold.ifPresentOrElse(place -> watch.moveOld(place.keep()), watch::warnOfMoved), 10, 60,
+                TimeUnit.SECONDS);
         return watch;
+    }
+
+    /** Another node's snapshot brings a state that lacks what that node has moved. */
+    private void warnOfMoved() {
+        if (store.coldEntries() > 0) {
+            LOG.warn(
+                    "this node got its state from a node that has moved the oldest {} audit entries to a cold store. It"
+                            + " cannot serve them, and will not start again without one: fill a directory with `althing audit"
+                            + " archive refill DIR`, and name it under audit.cold",
+                    store.coldEntries());
+        }
     }
 
     private synchronized void moveOld(long keep) {
