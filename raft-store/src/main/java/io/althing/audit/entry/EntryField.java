@@ -38,8 +38,8 @@ public enum EntryField {
             Map.entry("scope", REGION), Map.entry("voters", REGION), Map.entry("changed", REGION),
             Map.entry("kept", REGION), Map.entry("conflicts", REGION), Map.entry("promotedIn", REGION),
             Map.entry("promoted", VERSION), Map.entry("rollout", ROLLOUT));
-    /** Whoever trains a version names these, perhaps "model" or "region". */
-    private static final String PARAMETERS = "parameters";
+    /** Objects whose keys people choose, perhaps "model" or "canary": names of parameters, metrics and regions. */
+    private static final Set<String> CHOSEN_KEYS = Set.of("parameters", "metrics", "files", "regionKeys");
     private static final Map<String, EntryField> ON_TOP = Map.of("action", ACTION, "requestId", REQUEST_ID);
     private static final Map<String, EntryField> OF_EVENT = Map.of("type", EVENT);
     private static final Map<String, EntryField> OF_ACTOR = Map.of("id", ACTOR, "onBehalfOf", ACTOR);
@@ -114,7 +114,7 @@ public enum EntryField {
         if (json instanceof Json.JObject object) {
             named(object, ANYWHERE, found);
             object.fields().forEach((name, value) -> {
-                if (!name.equals(PARAMETERS)) {
+                if (!(value instanceof Json.JObject && CHOSEN_KEYS.contains(name))) {
                     walk(value, found);
                 }
             });

@@ -229,9 +229,10 @@ class AuditExportTest {
     }
 
     @Test
-    void a_parameter_of_the_training_names_no_model_of_the_registry() throws IOException {
+    void a_parameter_or_a_metric_of_the_training_names_no_model_of_the_registry() throws IOException {
         AuditLog log = new AuditLog();
-        log.append(Json.object(Map.of("model", Json.string("digits"), "lineage",
+        log.append(Json.object(Map.of("model", Json.string("digits"), "metrics",
+                Json.object(Map.of("model", Json.string("bert"))), "lineage",
                 Json.object(Map.of("parameters", Json.object(Map.of("model", Json.string("bert"))))))));
         assertThat(found(log, EntryFilter.ALL.with(EntryField.MODEL, "bert"))).isEmpty();
         assertThat(found(log, EntryFilter.ALL.with(EntryField.MODEL, "digits"))).containsExactly(0L);
