@@ -10,5 +10,5 @@
 <p>Your browser computes that this entry is in the log, and that the regions have signed for the log.</p>
 <button type="button" class="go" data-verify="${page.line().entry().auditIndex()}" data-program="${Assets.address("verify.js")}">Verify here</button>
 <ol id="verification" class="proof"></ol></section>
-<section aria-labelledby="json"><h2 id="json">The entry itself</h2><pre tabindex="0">${page.json()}</pre></section>
+<section aria-labelledby="json"><h2 id="json">The entry itself</h2><pre>${page.json()}</pre></section>
 `)

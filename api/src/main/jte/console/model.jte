@@ -5,13 +5,14 @@
 <p class="lead">${page.model().description()}</p>
 <p>Owner ${page.model().owner()}, since @template.console.time(at = page.model().createdAt()).
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
-<div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button></div>
-@if(!page.layout().operates())<p class="note">"Roll out" needs the role operator for this model, and a token that is not limited to regions.@if(!page.recall().allowed()) A rollback needs that role in at least one region.@endif</p>@endif
+<div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
+@if(page.isServed())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/stop" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().stopWords()}" disabled="${!page.recall().allowed()}">Stop serving</button>@endif</div>
+@if(!page.layout().operates())<p class="note">"Roll out" needs the role operator for this model, and a token that is not limited to regions.@if(!page.recall().allowed()) A rollback or a stop needs that role in at least one region.@endif</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
 @endif
-@if(!page.history().isEmpty())
-<section aria-labelledby="history"><h2 id="history">What served where</h2><figure>$unsafe{page.history()}</figure></section>
+@if(!page.chart().wide().isEmpty())
+<section aria-labelledby="history"><h2 id="history">What served where</h2><figure class="for-desks">$unsafe{page.chart().wide()}</figure><figure class="for-phones">$unsafe{page.chart().narrow()}</figure></section>
 @endif
 @if(!page.rates().isEmpty())
 <section aria-labelledby="rates"><h2 id="rates">Success in the last 30 days</h2>
@@ -22,21 +23,23 @@
 @endfor
 </tbody></table></div></section>
 @endif
-<section aria-labelledby="versions"><h2 id="versions">Versions</h2>
+<section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2></div>
+@if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet: <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
-<div class="wide"><table><thead><tr><th scope="col">Version</th><th scope="col">State</th><th scope="col">Serves in</th>
+<div class="wide"><table class="stacked"><thead><tr><th scope="col">Version</th><th scope="col">State</th><th scope="col">Serves in</th>
 @for(String metric : page.metrics())<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made from</th></tr></thead><tbody>
 @for(var version : page.versions())
-<tr><td><b>${version.version().value()}</b><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div></td>
-<td>@if(version.quarantine().isPresent())<span class="bad">quarantined</span><div class="note">${version.quarantine().get()}</div>@elseif(version.ready())<span class="good">ready</span>@else<span class="doubtful">not in enough regions yet</span>@endif
+<tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div></td>
+<td>@template.console.readiness(version = version)
 <div><button type="button" data-post="/v1/rollouts" data-field="reason" data-body="${page.request(version)}" data-what="${page.trial(version)}" disabled="${!page.layout().operates() || !version.ready()}">Roll out</button>
-@if(!page.where(version.version()).isEmpty())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(version.version())}" data-what="${page.recall().words(version.version())}" disabled="${!page.recall().allowed()}">Roll back</button>@endif</div></td>
+@if(!page.where(version.version()).isEmpty())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(version.version())}" data-what="${page.recall().words(version.version())}" disabled="${!page.recall().allowed()}">Roll back</button>@endif
+@if(version.quarantine().isPresent())<button type="button" data-post="/v1/models/${page.model().name().value()}/versions/${version.version().value()}/lift-quarantine" data-field="reason" data-required data-body="{}" data-what="${version.version().value()} may be rolled out again, and a rollback may return to it." disabled="${!page.layout().operates()}">Lift quarantine</button>@endif</div></td>
 <td>@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>
-@for(String metric : page.metrics())<td class="number">${version.metrics().getOrDefault(metric, "–")}</td>@endfor
+@for(String metric : page.metrics())<td class="number" data-label="${metric}">${version.metrics().getOrDefault(metric, "–")}</td>@endfor
 <td class="note">@for(String words : page.origin(version))<div>${words}</div>@endfor
 @if(!version.lineage().parameters().isEmpty())<details><summary>parameters</summary>@for(var set : version.lineage().parameters().entrySet())<div>${set.getKey()}: ${set.getValue()}</div>@endfor</details>@endif</td></tr>
 @endfor
 </tbody></table></div>
-@if(page.more())<p class="note">Older ones: <code>althing version list ${page.model().name().value()}</code></p>@endif
+@if(page.more())<p class="note"><a href="/console/audit?model=${page.model().name().value()}&amp;action=register-version">All versions</a> are in the audit log, and in <code>althing version list ${page.model().name().value()}</code></p>@endif
 @endif</section>
 `)

@@ -1,5 +1,6 @@
-@import io.althing.console.PageLayout
-@param PageLayout layout
-@template.console.layout(layout = layout, content = @`
-<h1>There is nothing here</h1><p>It may be another region's node that knows it, or it never was. <a href="/">Back to the overview</a></p>
+@import io.althing.console.Nothing
+@param Nothing page
+@template.console.layout(layout = page.layout(), content = @`
+<h1>There is nothing here</h1>
+<p>@if(page.fault().isEmpty())It may be another region's node that knows it, or it never was.@else The address is wrong: ${page.fault()}.@endif <a href="/">Back to the overview</a></p>
 `)

@@ -31,7 +31,8 @@
 </tbody></table></div></section>
 @endif
 @if(known.difference().isPresent())
-<section aria-labelledby="difference"><h2 id="difference">What is different in ${rollout.version().value()}</h2>@template.console.difference(difference = known.difference().get(), version = rollout.version().value())</section>
+<section aria-labelledby="difference"><h2 id="difference">What is different in ${rollout.version().value()}</h2>@template.console.difference(difference = known.difference().get(), version = rollout.version().value())
+<p class="links"><a href="/console/models/${rollout.model().value()}/compare?a=${known.difference().get().before().value()}&amp;b=${rollout.version().value()}">Compare with the version before</a></p></section>
 @endif
-<section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = io.althing.console.StoryLine.bare(known.timeline()))</section>
+<section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = page.story())</section>
 `)

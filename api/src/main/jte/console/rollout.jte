@@ -3,11 +3,14 @@
 @param RolloutPage page
 !{var rollout = page.journey().rollout();}
 @template.console.layout(layout = page.layout(), content = @`
-<h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> ${rollout.version().value()} <span class="state">${Words.of(rollout.state())}</span></h1>
+<h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span></h1>
 <p class="lead">${rollout.why()}</p>
 <p>Requested by ${rollout.requestedBy()} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
 @for(var approval : rollout.approvals()) Approved by ${approval.by()}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor
-<a href="/console/rollouts/${rollout.id().value()}/postmortem">Postmortem</a></p>
+</p>
+<p class="links"><a href="/console/rollouts/${rollout.id().value()}/postmortem">Postmortem</a>
+@if(page.difference().isPresent())<a href="/console/models/${rollout.model().value()}/compare?a=${page.difference().get().before().value()}&amp;b=${rollout.version().value()}">Compare with the version before</a>@endif
+<a href="/console/audit?rollout=${rollout.id().value()}">Its audit entries</a></p>
 <div class="actions">
 @for(var action : page.actions())
 <button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-seen="${page.seen(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
@@ -39,17 +42,17 @@
 @endfor
 </div></section>
 @endif
-@if(page.ballot().isPresent())
-!{var ballot = page.ballot().get();}
-<section aria-labelledby="vote"><h2 id="vote">Rollback vote <span class="state">${Words.of(ballot.vote().result())}</span></h2>
+@for(var ballot : page.ballots())
+<section id="vote-${ballot.vote().id().value()}"><h2>Rollback vote <span class="state">${Words.of(ballot.vote().result())}</span></h2>
 <p>Opened by ${ballot.vote().openedBy()} at @template.console.time(at = ballot.vote().openedAt()).
 @if(ballot.vote().counts().isPresent()) ${ballot.vote().counts().get().rollback()} for rollback, ${ballot.vote().counts().get().keep()} against, ${ballot.vote().counts().get().abstain()} abstain, ${ballot.vote().counts().get().silent()} silent; ${ballot.vote().counts().get().needed()} needed. ${ballot.vote().counts().get().rule()}@endif</p>
 <div class="wide"><table><thead><tr><th scope="col">Region</th><th scope="col">Vote</th><th scope="col">By what</th></tr></thead><tbody>
 @for(var vote : ballot.votes())<tr><td class="number">${vote.region().value()}</td><td>${Words.of(vote.choice())}</td><td>${vote.basis()}</td></tr>@endfor
-</tbody></table></div></section>
-@endif
+</tbody></table></div>
+<div class="links">@for(long entry : ballot.entries())<a href="/console/audit/${entry}">entry ${entry}</a> @endfor</div></section>
+@endfor
 @if(page.difference().isPresent())
 <section aria-labelledby="difference"><h2 id="difference">What is different in ${rollout.version().value()}</h2>@template.console.difference(difference = page.difference().get(), version = rollout.version().value())</section>
 @endif
-<section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = io.althing.console.StoryLine.bare(page.story()))</section>
+<section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = page.story())</section>
 `)

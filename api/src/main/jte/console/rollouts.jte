@@ -21,6 +21,7 @@
 <td><span class="number">@template.console.time(at = rollout.requestedAt())</span><div class="note">by ${rollout.requestedBy()}</div></td></tr>
 @endfor
 </tbody></table></div>
+@elseif(!page.fault().isEmpty())<p class="bad" role="alert">${page.fault()}</p>
 @elseif(page.next().isPresent() || !page.unread().isEmpty())<p class="empty">None among the rollouts searched so far.</p>
 @elseif(page.search().from().isPresent())<p class="empty">No older rollout.</p>
 @elseif(!page.search().wanted().isEmpty())<p class="empty">No rollout matches.</p>

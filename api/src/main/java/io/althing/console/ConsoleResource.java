@@ -5,51 +5,36 @@ import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
+import io.althing.console.PageServer.Draft;
 import io.althing.history.Happened;
 import io.althing.history.History;
 import io.althing.history.LogEntry;
+import io.althing.history.Postmortem;
 import io.althing.history.RolloutRows;
-import io.althing.http.Anonymous;
 import io.althing.http.ApiContext;
-import io.althing.http.Problem;
-import io.althing.http.ProblemException;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
-import io.althing.page.Page;
-import io.althing.registry.Actor;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.search.AuditSearch;
 import io.althing.search.StateSubjects;
-import io.althing.security.Authenticator.Judgement;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
-import io.vertx.core.Context;
-import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -57,29 +42,19 @@ import java.util.stream.Stream;
  * session's token.
  */
 public final class ConsoleResource implements Resource {
-    private static final String HTML = "text/html; charset=utf-8";
     private static final int RECENT = 12;
     private static final int STORY = 200;
     private static final int NEWEST = 50;
     private static final int MANY = 1000;
-    /** After so many seconds a page is made anew although the log is the same. */
-    private static final int RENEWED = 5;
-    private static final String BEARER = "Bearer ";
-    /** Nothing is loaded from elsewhere, and nobody may frame the pages. */
-    private static final Map<String, String> SAFE = Map.of("Content-Security-Policy",
-            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self';"
-                    + " form-action 'self'; base-uri 'none'; frame-ancestors 'none'",
-            "X-Content-Type-Options", "nosniff", "Referrer-Policy", "same-origin", "Cache-Control", "no-store");
-
-    /** Browsers take {@code //name} and {@code /\\name} for other sites, and pass over white space. */
-    private static final Pattern OWN_PAGE = Pattern.compile("/([!-~&&[^/\\\\]][!-~]*)?");
-
     private final ApiContext api;
     private final AuditSearch search;
     private final History history;
     private final StateSubjects subjects;
     private final AgentPages agents;
-    private final SharedPages shared = new SharedPages();
+    private final PageServer pages;
+    private final LogWalk log;
+    private final LatestRequests requests;
+    private final LateRates rates;
     private final PastRollouts past = new PastRollouts();
     private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
 
@@ -93,68 +68,96 @@ public final class ConsoleResource implements Resource {
         this.history = new History(api.store(), search, api.clock());
         this.subjects = new StateSubjects(api.store());
         this.agents = agents;
+        this.pages = new PageServer(api, agents);
+        this.log = new LogWalk(search);
+        this.requests = new LatestRequests(log, api.store());
+        this.rates = new LateRates(history);
     }
-
-    /** A page in the making: what the state says, and what is added where reading may block. */
-    private record Draft<T>(String template, String title, String section,
-            BiFunction<RegistryState, PageLayout, Optional<T>> state,
-            Function<T, ?> rest) {}
 
     @Override
     public void bind(Routes routes) {
-        page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
+        pages.page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
                 (state, layout) -> Optional.of(Overview.of(state, api.store().status().leader(), layout, past)),
                 page -> page.with(agents.everywhere(), latest())));
-        page(routes, "/console/models", this::models);
-        page(routes, "/console/rollouts", this::rollouts);
-        page(routes, "/console/rollouts/:rollout", context -> {
+        pages.page(routes, "/console/rollouts", this::rollouts);
+        pages.page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
             return new Draft<>("rollout", "Rollout", "rollouts", (state, layout) -> RolloutPage.of(state, id, layout),
                     this::told);
         });
-        page(routes, "/console/rollouts/:rollout/postmortem", context -> {
+        pages.page(routes, "/console/rollouts/:rollout/postmortem", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
             return new Draft<>("postmortem", "Postmortem", "rollouts",
                     (state, layout) -> RolloutRows.of(state, id).map(rows -> Map.entry(layout, rows)),
-                    page -> new PostmortemPage(page.getKey(), history.postmortem(page.getValue())));
+                    page -> postmortem(page.getKey(), page.getValue()));
         });
-        page(routes, "/console/models/:model", context -> {
-            ModelName model = Problems.parse("model", context.pathParam("model"), ModelName::new);
-            return new Draft<>("model", model.value(), "models",
-                    (state, layout) -> ModelPage.of(state, model, layout),
-                    this::withHistory);
-        });
-        page(routes, "/console/policies", context -> new Draft<>("policies", "Policies", "policies",
+        bindModels(routes);
+        pages.page(routes, "/console/policies", context -> new Draft<>("policies", "Policies", "policies",
                 (state, layout) -> Optional.of(PoliciesPage.of(state, layout)), UnaryOperator.identity()));
-        page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
+        pages.page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
                 (state, layout) -> Optional.of(ClusterPage.of(state, api.store().status(), layout)),
                 page -> page.with(api.meters())));
-        page(routes, "/console/audit", this::audit);
-        page(routes, "/console/audit/:index", this::entry);
-        routes.stream(HttpMethod.GET, "/console", context -> redirect(context, "/"));
-        routes.stream(HttpMethod.GET, "/console/signin", context -> send(context, 200, signIn(context)));
-        routes.stream(HttpMethod.POST, "/console/signin", context -> begin(routes, context));
-        routes.stream(HttpMethod.POST, "/console/signout", context -> {
-            if (routes.admitsSite(context)) {
-                routes.sessions().end(context.request());
-                redirect(context, "/console/signin");
-            }
+        pages.page(routes, "/console/audit", this::audit);
+        pages.page(routes, "/console/audit/:index", this::entry);
+        pages.bind(routes);
+    }
+
+    private void bindModels(Routes routes) {
+        pages.page(routes, "/console/models", this::models);
+        pages.page(routes, "/console/models/:model", context -> {
+            ModelName model = model(context);
+            return new Draft<>("model", model.value(), "models", (state, layout) -> ModelPage.of(state, model, layout),
+                    this::withHistory);
         });
-        routes.stream(HttpMethod.GET, "/console/assets/:file", Assets::send);
+        pages.page(routes, "/console/models/:model/versions/:version",
+                context -> versions(model(context), List.of(context.pathParam("version"))));
+        pages.page(routes, "/console/models/:model/compare", context -> versions(model(context),
+                Stream.of("a", "b").map(name -> context.request().getParam(name, "").strip()).toList()));
+    }
+
+    private static ModelName model(RoutingContext context) {
+        return Problems.parse("model", context.pathParam("model"), ModelName::new);
+    }
+
+    private Draft<VersionsPage> versions(ModelName model, List<String> names) {
+        return new Draft<>("versions", model + " " + String.join(" and ", names), "models",
+                (state, layout) -> VersionsPage.of(state, model, names, layout), page -> {
+                    try {
+                        List<VersionId> newest = newest(model);
+                        return page.told(newest.stream().limit(NEWEST).map(VersionId::value).toList(),
+                                newest.size() > NEWEST, log, api.store());
+                    } catch (ColdStoreFault away) {
+                        return page.withoutLog(String.valueOf(away.getMessage()));
+                    }
+                });
     }
 
     private RolloutPage told(RolloutPage page) {
         Rollout rollout = page.journey().rollout();
+        List<Figures> figures = Figures.of(agents.everywhere(), rollout.id());
         List<LogEntry> story;
         try {
             story = history.story(rollout);
         } catch (ColdStoreFault away) {
-            return page.with(Figures.of(agents.everywhere(), rollout.id()), List.of(), unread(away));
+            return page.with(figures, page.ballots(), List.of(), StoryLine.bare(unread(away)));
         }
-        RolloutRows rows = api.store().read(new Consistency.Local(), state -> RolloutRows.of(state, rollout.id()))
-                .join().value().orElseThrow();
-        return page.with(Figures.of(agents.everywhere(), rollout.id()), Shares.of(rows, story, api.clock().instant()),
-                story.reversed().stream().limit(STORY).map(Happened::of).toList());
+        RolloutRows rows = read(state -> RolloutRows.of(state, rollout.id())).orElseThrow();
+        return page.with(figures, read(state -> RolloutPage.ballots(state, rollout, story)),
+                Shares.of(rows, story, api.clock().instant()),
+                story.reversed().stream().limit(STORY)
+                        .map(entry -> StoryLine.within(Happened.of(entry), entry, subjects)).toList());
+    }
+
+    private PostmortemPage postmortem(PageLayout layout, RolloutRows rows) {
+        Postmortem known = history.postmortem(rows);
+        return new PostmortemPage(layout, known, known.timeline().stream().map(happened -> StoryLine.within(happened,
+                new LogEntry(happened.auditIndex(),
+                        codec.read(api.store().audit().entries(happened.auditIndex(), 1).getFirst())),
+                subjects)).toList());
+    }
+
+    private <T> T read(Function<RegistryState, T> query) {
+        return api.store().read(new Consistency.Local(), query).join().value();
     }
 
     private List<StoryLine> latest() {
@@ -177,7 +180,7 @@ public final class ConsoleResource implements Resource {
     }
 
     private StoryLine line(EntryRecord entry) {
-        return StoryLine.of(Happened.of(new LogEntry(entry.index(), codec.read(entry.bytes()))), entry.fields(subjects),
+        return StoryLine.of(new LogEntry(entry.index(), codec.read(entry.bytes())), entry.fields(subjects),
                 subjects);
     }
 
@@ -186,7 +189,7 @@ public final class ConsoleResource implements Resource {
         ModelName model = page.model().name();
         try {
             return versions(page, newest(model)).with(history.reports(model, MANY), api.clock().instant())
-                    .with(history.success(Optional.of(model), api.clock().instant().minus(History.USUAL)));
+                    .with(rates.of(model, api.clock().instant()));
         } catch (ColdStoreFault away) {
             return versions(page, List.of()).withoutLog(String.valueOf(away.getMessage()));
         }
@@ -218,15 +221,14 @@ public final class ConsoleResource implements Resource {
     private Draft<ModelList> models(RoutingContext context) {
         Search wanted = wanted(context, "/console/models", ModelList.FIELDS);
         return new Draft<>("models", "Models", "models",
-                (state, layout) -> Optional.of(ModelList.of(state, wanted, layout)), UnaryOperator.identity());
+                (state, layout) -> Optional.of(ModelList.of(state, wanted, layout)), page -> page.with(requests));
     }
 
     private Draft<RolloutList> rollouts(RoutingContext context) {
         Search wanted = wanted(context, "/console/rollouts", RolloutList.FIELDS);
-        AuditSearch.Query query = RolloutList.query(wanted);
         return new Draft<>("rollouts", "Rollouts", "rollouts",
                 (state, layout) -> Optional.of(RolloutList.of(state, wanted, layout)),
-                page -> page.filled(query, search, api.store()));
+                page -> page.filled(search, api.store()));
     }
 
     private Draft<PageLayout> audit(RoutingContext context) {
@@ -247,120 +249,5 @@ public final class ConsoleResource implements Resource {
                     return new EntryPage(layout, line(EntryRecord.of(index, bytes)),
                             new String(bytes, StandardCharsets.UTF_8));
                 });
-    }
-
-    private <T> void page(Routes routes, String path, Function<RoutingContext, Draft<T>> draft) {
-        routes.stream(HttpMethod.GET, path, context -> {
-            Judgement judged = routes.authenticate(context.request());
-            if (judged instanceof Judgement.Undecided undecided
-                    && context.request().getHeader("Althing-Part") != null) {
-                // an open page stays, says that it may be old, and goes on by itself
-                routes.send(context, undecided);
-                return;
-            }
-            if (!(judged instanceof Judgement.Known known) || !mayRead(known.actor())) {
-                logRefusal(routes, context, judged);
-                redirect(context, "/console/signin?next=" + URLEncoder.encode(context.request().uri(),
-                        StandardCharsets.UTF_8));
-                return;
-            }
-            if (!routes.admits(context, known.actor())) {
-                return;
-            }
-            try {
-                show(routes, context, known.actor(), draft.apply(context))
-                        .onFailure(failure -> routes.fail(context, failure));
-            } catch (ProblemException e) {
-                send(context, 404, Page.of("console/nothing.jte", layout("Nothing", "", known.actor())));
-            }
-        });
-    }
-
-    private PageLayout layout(String title, String section, Actor actor) {
-        return PageLayout.of(title, section, api.region(), actor, api.store().status());
-    }
-
-    private boolean mayRead(Actor actor) {
-        return actor.kind() != Actor.Kind.ANONYMOUS || api.settings().anonymous() == Anonymous.EVERYTHING;
-    }
-
-    /**
-     * Browsers that keep a page as it is now ask for its content alone, again and again. It is the same for all who have the same rights, is made
-     * once, and has a tag that changes with the log, and every few seconds for what no entry tells: how agents are, and how long something still waits.
-     */
-    private <T> Future<Void> show(Routes routes, RoutingContext context, Actor actor, Draft<T> draft) {
-        boolean whole = context.request().getHeader("Althing-Part") == null;
-        PageLayout layout = layout(draft.title(), draft.section(), actor).with(whole);
-        context.response().putHeader("Althing-Reader", URLEncoder.encode(actor.id(), StandardCharsets.UTF_8))
-                .putHeader("Althing-Reader-Roles", layout.roles());
-        Context loop = context.vertx().getOrCreateContext();
-        // nobody approves their own request, or twice
-        boolean personal = draft.template().equals("rollout") && layout.has(Actor.Role.APPROVER);
-        String key = context.request().uri() + " " + actor.roles() + actor.limits() + (personal ? actor.people() : "")
-                + layout.silent().map(Duration::toSeconds) + " " + api.store().audit().size() + " "
-                + api.clock().instant().getEpochSecond() / RENEWED;
-        String tag = '"' + Sha256.of(key.getBytes(StandardCharsets.UTF_8)).value().substring(0, 32) + '"';
-        if (!whole && tag.equals(context.request().getHeader("If-None-Match"))) {
-            return context.response().setStatusCode(304).putHeader("ETag", tag).end();
-        }
-        Callable<Future<Optional<String>>> making = () -> whole
-                ? Future.succeededFuture(made(draft, layout))
-                : shared.get(key + " " + agents.at(), () -> made(draft, layout));
-        Future<Optional<String>> page = routes.workers()
-                .page(context, actor, draft.template(), api.settings().deadline(), making).compose(made -> made);
-        return page.map(text -> {
-            loop.runOnContext(now -> {
-                context.response().putHeader("ETag", tag);
-                send(context, text.isPresent() ? 200 : 404,
-                        text.orElseGet(() -> Page.of("console/nothing.jte", layout)));
-            });
-            return null;
-        });
-    }
-
-    /** A local read runs on the thread that asks, and the event loop also carries rollbacks and their confirmations. */
-    private <T> Optional<String> made(Draft<T> draft, PageLayout layout) {
-        return api.store().read(new Consistency.Local(), state -> draft.state().apply(state, layout)).join().value()
-                .map(draft.rest()).map(page -> Page.of("console/" + draft.template() + ".jte", page));
-    }
-
-    private String signIn(RoutingContext context) {
-        String next = context.request().getParam("next", "/");
-        return Page.of("console/signin.jte",
-                new SignInPage(api.region(), OWN_PAGE.matcher(next).matches() ? next : "/"));
-    }
-
-    /** A browser that shows a good token, as a program would, gets a session for it. */
-    private static void begin(Routes routes, RoutingContext context) {
-        String header = Optional.ofNullable(context.request().getHeader("Authorization")).orElse("");
-        Judgement judged = routes.authenticate(context.request());
-        if (header.startsWith(BEARER) && judged instanceof Judgement.Known known
-                && known.actor().kind() != Actor.Kind.ANONYMOUS) {
-            routes.sessions().begin(context.request(), known.actor().id(), header.substring(BEARER.length()));
-            context.response().setStatusCode(204).end();
-        } else if (judged instanceof Judgement.Undecided undecided) {
-            context.response().setStatusCode(503).putHeader("Content-Type", "text/plain; charset=utf-8")
-                    .end(undecided.detail());
-        } else {
-            logRefusal(routes, context, judged);
-            context.response().setStatusCode(401).putHeader("Content-Type", "text/plain; charset=utf-8")
-                    .end(judged instanceof Judgement.Refused refused ? refused.detail() : "give a token");
-        }
-    }
-
-    private static void logRefusal(Routes routes, RoutingContext context, Judgement judged) {
-        if (judged instanceof Judgement.Refused refused) {
-            routes.denied(context, Problem.of("bad-token", 401, refused.detail()));
-        }
-    }
-
-    private void send(RoutingContext context, int status, String page) {
-        HttpServerResponse response = context.response().setStatusCode(status).putHeader("Content-Type", HTML);
-        SAFE.forEach(response::putHeader);
-        response.end(Buffer.buffer(page));
-    }
-
-    private static void redirect(RoutingContext context, String to) {
-        context.response().setStatusCode(303).putHeader("Location", to).end();
     }
 }

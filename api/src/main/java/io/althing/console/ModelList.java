@@ -53,6 +53,14 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
         return new ModelList(layout, search, regions(state), lines, last.map(search::next));
     }
 
+    /** A copy in which each model has its newest request as its latest rollout. Blocks. */
+    ModelList with(LatestRequests requests) {
+        return new ModelList(layout, search, regions,
+                lines.stream().map(line -> new Line(line.model(), line.served(), line.latest().map(requests::after)))
+                        .toList(),
+                next);
+    }
+
     static List<String> regions(RegistryState state) {
         return state.all(Table.REGIONS, "").stream().map(region -> region.region().value()).toList();
     }

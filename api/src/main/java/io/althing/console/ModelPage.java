@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
 public record ModelPage(PageLayout layout, Recall recall, Model model, List<ModelVersion> versions, boolean more,
-        List<Place> serving, String history, List<SuccessRate> rates, String unread) {
+        List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
     /** The width of a digit in the chart's labels, in pixels. */
     private static final double LETTER = 8.5;
@@ -48,6 +48,11 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
         rates = List.copyOf(rates);
     }
 
+    /** What served where, as SVG for wide windows and for phones; empty if nothing did. */
+    public record Chart(String wide, String narrow) {
+        static final Chart NONE = new Chart("", "");
+    }
+
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
         return state.get(Table.MODELS, name.value())
                 .map(model -> new ModelPage(layout.about(name), Recall.of(state, name, layout), model,
@@ -56,7 +61,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
                                         Regions.lingering(state, target)))
                                 .toList(),
-                        "", List.of(), ""));
+                        Chart.NONE, List.of(), ""));
     }
 
     /** The versions that any region serves, or may still serve. */
@@ -105,6 +110,18 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
         }
     }
 
+    /** The form that compares versions; empty while there are not two. */
+    public Optional<VersionChoice> choice() {
+        List<String> names = versions.stream().map(version -> version.version().value()).toList();
+        return names.stream().findFirst().flatMap(newest -> VersionChoice.around(model.name(), names, more, newest));
+    }
+
+    /** Whether any region is to serve a version. */
+    public boolean isServed() {
+        return serving.stream()
+                .anyMatch(place -> place.target().stable().isPresent() || place.target().canary().isPresent());
+    }
+
     /** What a rollout of the version is asked for with. */
     public String request(ModelVersion version) {
         return "{\"model\":\"" + model.name() + "\",\"version\":\"" + version.version() + "\"}";
@@ -133,15 +150,15 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<ModelVersion> newest, boolean olderOnes) {
-        return new ModelPage(layout, recall, model, newest, olderOnes, serving, history, rates, unread);
+        return new ModelPage(layout, recall, model, newest, olderOnes, serving, chart, rates, unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(layout, recall, model, versions, more, serving, history, lately, unread);
+        return new ModelPage(layout, recall, model, versions, more, serving, chart, lately, unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(layout, recall, model, versions, more, serving, history, rates, why);
+        return new ModelPage(layout, recall, model, versions, more, serving, chart, rates, why);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -161,7 +178,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
             }
         }
         return new ModelPage(layout, recall, model, versions, more, serving,
-                regions.isEmpty() ? "" : bands(regions, now),
+                regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
                 rates, unread);
     }
 
@@ -170,7 +187,8 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
         return actual.canary().filter(canary -> actual.weightBasisPoints() > HALF).or(actual::stable);
     }
 
-    private static String bands(Map<String, List<Span>> regions, Instant now) {
+    /** @param axis the width of the time axis, in pixels */
+    private static String bands(Map<String, List<Span>> regions, Instant now, int axis) {
         Instant from = regions.values().stream().map(spans -> spans.getFirst().from()).min(Comparator.naturalOrder())
                 .orElse(now);
         double whole = Math.max(1, Duration.between(from, now).toMillis());
@@ -178,7 +196,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
                 .sorted(Comparator.comparing(Span::from)).flatMap(span -> span.version().stream()).distinct().toList();
         int margin = (int) Math.max(100,
                 10 + LETTER * regions.keySet().stream().mapToInt(String::length).max().orElse(0));
-        var svg = new Svg(margin + 600, 34 * regions.size() + 22);
+        var svg = new Svg(margin + axis + 10, 34 * regions.size() + 22);
         int row = 0;
         for (Map.Entry<String, List<Span>> region : regions.entrySet()) {
             double top = row++ * 34.0;
@@ -190,8 +208,8 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
                 }
                 VersionId version = spans.get(i).version().orElseThrow();
                 Instant end = i + 1 < spans.size() ? spans.get(i + 1).from() : now;
-                double left = margin + 590 * Duration.between(from, spans.get(i).from()).toMillis() / whole;
-                double width = 590 * Duration.between(spans.get(i).from(), end).toMillis() / whole;
+                double left = margin + axis * Duration.between(from, spans.get(i).from()).toMillis() / whole;
+                double width = axis * Duration.between(spans.get(i).from(), end).toMillis() / whole;
                 svg.bar(new Svg.Point(left, top + 4), Math.max(2, width - 1), 24,
                         COLORS.get(known.indexOf(version) % COLORS.size()));
                 if (width > 30) {
@@ -201,7 +219,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
         }
         double foot = 34.0 * regions.size() + 16;
         svg.text(new Svg.Point(margin, foot), "tick", Words.time(from));
-        svg.text(new Svg.Point(margin + 590, foot), "tick end", "now");
+        svg.text(new Svg.Point(margin + axis, foot), "tick end", "now");
         return svg.toString();
     }
 

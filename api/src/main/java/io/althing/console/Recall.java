@@ -64,6 +64,12 @@ public record Recall(boolean allowed, List<Region> regions) {
                 : limited(version.value());
     }
 
+    /** What a person is told who is about to stop serving the model. */
+    public String stopWords() {
+        return "No version of this model is served any more in " + (regions.isEmpty() ? "any region" : names(", "))
+                + ", and requests for it fail. Only a new rollout serves it again.";
+    }
+
     private String limited(String what) {
         return what + " is taken back at once, but only in " + names(", ")
                 + ", where your roles hold. It is not quarantined, and other regions keep what they serve.";

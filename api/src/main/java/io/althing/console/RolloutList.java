@@ -3,9 +3,9 @@ package io.althing.console;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
+import io.althing.audit.json.Json;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.codec.RecordJson;
-import io.althing.history.LogEntry;
+import io.althing.http.ProblemException;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Region;
@@ -33,14 +33,15 @@ import java.util.stream.Stream;
  *
  * @param regions the choices of the filter
  * @param next the address of the next page; a page looks at a bounded number of rollouts, so it may be short and still have one
+ * @param fault what is wrong with the search; empty if nothing is
  * @param unread why older rollouts cannot be listed; empty if they can
  */
 public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Rollout> rollouts,
-        Optional<String> next, String unread) {
+        Optional<String> next, String fault, String unread) {
     static final List<String> FIELDS = List.of("q", "model", "region", "state", "owner", "since", "until");
     private static final int PAGE = 50;
     private static final int SCAN = 500;
-    private static final AuditEntryCodec CODEC = new AuditEntryCodec(new RecordJson());
+    private static final String REQUESTED = AuditEntryCodec.eventType(Event.RolloutRequested.class);
 
     public RolloutList {
         regions = List.copyOf(regions);
@@ -68,8 +69,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     /** What to ask the log for. */
-    static AuditSearch.Query query(Search search) {
-        EntryFilter requests = EntryFilter.ALL.with(EntryField.EVENT, "rollout-requested").between(
+    private AuditSearch.Query query() {
+        EntryFilter requests = EntryFilter.ALL.with(EntryField.EVENT, REQUESTED).between(
                 search.get("since", RolloutList::start),
                 search.get("until", day -> start(day).plus(Duration.ofDays(1))));
         return new AuditSearch.Query(
@@ -81,17 +82,23 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         try {
             return LocalDate.parse(day).atStartOfDay(ZoneOffset.UTC).toInstant();
         } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("it must be a day like 2026-01-31", e);
+            throw new IllegalArgumentException("'" + day + "' is no day; write one like 2026-01-31", e);
         }
     }
 
     /** The form alone. */
     static RolloutList of(RegistryState state, Search search, PageLayout layout) {
-        return new RolloutList(layout, search, ModelList.regions(state), List.of(), Optional.empty(), "");
+        return new RolloutList(layout, search, ModelList.regions(state), List.of(), Optional.empty(), "", "");
     }
 
-    /** A copy with the rollouts that the query leads to. Blocks. */
-    RolloutList filled(AuditSearch.Query query, AuditSearch log, RegistryStore store) {
+    /** A copy with the rollouts that the search leads to. Blocks. */
+    RolloutList filled(AuditSearch log, RegistryStore store) {
+        AuditSearch.Query query;
+        try {
+            query = query();
+        } catch (ProblemException wrong) {
+            return new RolloutList(layout, search, regions, List.of(), Optional.empty(), wrong.problem().detail(), "");
+        }
         RolloutList list = searched(query, log, store);
         // a page of the search fails as a whole, with the newer entries that it had found
         return list.unread.isEmpty()
@@ -126,13 +133,25 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private RolloutList with(List<Rollout> found, Optional<Long> start, String why) {
-        return new RolloutList(layout, search, regions, found, start.map(search::next), why);
+        return new RolloutList(layout, search, regions, found, start.map(search::next), "", why);
     }
 
     private List<Rollout> wanted(RegistryState state, EntryRecord entry) {
-        return new LogEntry(entry.index(), CODEC.read(entry.bytes())).events(Event.RolloutRequested.class)
-                .flatMap(request -> state.get(Table.ROLLOUTS, request.rollout().value()).stream())
+        return requested(entry).flatMap(id -> state.get(Table.ROLLOUTS, id).stream())
                 .filter(rollout -> fits(state, rollout)).toList();
+    }
+
+    /** The search has parsed the entry already, and to read it as a record would cost as much again. */
+    private static Stream<String> requested(EntryRecord entry) {
+        return entry.value().stream().flatMap(json -> field(json, "events"))
+                .flatMap(events -> events instanceof Json.JArray all ? all.items().stream() : Stream.empty())
+                .filter(event -> field(event, "type").anyMatch(Json.string(REQUESTED)::equals))
+                .flatMap(event -> field(event, "rollout"))
+                .flatMap(id -> id instanceof Json.JString text ? Stream.of(text.value()) : Stream.empty());
+    }
+
+    private static Stream<Json> field(Json json, String name) {
+        return json instanceof Json.JObject object ? Stream.ofNullable(object.fields().get(name)) : Stream.empty();
     }
 
     private boolean fits(RegistryState state, Rollout rollout) {

@@ -1,12 +1,13 @@
 package io.althing.console;
 
 import io.althing.history.Difference;
-import io.althing.history.Happened;
+import io.althing.history.LogEntry;
 import io.althing.page.Words;
 import io.althing.registry.Actor;
 import io.althing.registry.Clock;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
@@ -24,22 +25,33 @@ import java.util.stream.Stream;
  * One rollout: where it stands in each region and why, what the analyses say, the votes, and its story.
  *
  * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
+ * @param ballots its rollback votes, the newest first
  * @param approvers the roles whose approval it waits for
  */
 public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boolean approvable,
         List<Actor.Role> approvers, Promotion promotion,
-        List<Figures> figures, Optional<Ballot> ballot,
-        Optional<Difference> difference, List<Shares> shares, List<Happened> story) {
+        List<Figures> figures, List<Ballot> ballots,
+        Optional<Difference> difference, List<Shares> shares, List<StoryLine> story) {
     public RolloutPage {
         approvers = List.copyOf(approvers);
         figures = List.copyOf(figures);
+        ballots = List.copyOf(ballots);
         shares = List.copyOf(shares);
         story = List.copyOf(story);
     }
 
-    public record Ballot(RollbackVote vote, List<Vote> votes) {
+    /** @param entries of the audit log that tell of the vote */
+    public record Ballot(RollbackVote vote, List<Vote> votes, List<Long> entries) {
         public Ballot {
             votes = List.copyOf(votes);
+            entries = List.copyOf(entries);
+        }
+
+        static Stream<Ballot> of(RegistryState state, RollbackVoteId id, List<LogEntry> story) {
+            return state.get(Table.ROLLBACK_VOTES, id.value()).stream()
+                    .map(vote -> new Ballot(vote, state.all(Table.VOTES, id + "/"),
+                            story.stream().filter(entry -> StoryLine.votes(entry).anyMatch(id::equals))
+                                    .map(LogEntry::auditIndex).toList()));
         }
     }
 
@@ -116,15 +128,19 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
                                 rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
                                 .noneMatch(layout.actor().people()::contains),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
-                Promotion.of(state, rollout, now.time()), List.of(), rollout.rollbackVote()
-                        .flatMap(vote -> state.get(Table.ROLLBACK_VOTES, vote.value()))
-                        .map(vote -> new Ballot(vote, state.all(Table.VOTES, vote.id() + "/"))),
+                Promotion.of(state, rollout, now.time()), List.of(), ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), List.of(), List.of()));
     }
 
-    RolloutPage with(List<Figures> live, List<Shares> traffic, List<Happened> happened) {
-        return new RolloutPage(layout, recall, journey, approvable, approvers, promotion, live, ballot, difference,
-                traffic,
-                happened);
+    /** The state names only the last vote; the story has those before it. */
+    static List<Ballot> ballots(RegistryState state, Rollout rollout, List<LogEntry> story) {
+        return Stream.concat(rollout.rollbackVote().stream(), story.reversed().stream().flatMap(StoryLine::votes))
+                .distinct().flatMap(id -> Ballot.of(state, id, story))
+                .filter(ballot -> ballot.vote().rollout().equals(rollout.id())).toList();
+    }
+
+    RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
+        return new RolloutPage(layout, recall, journey, approvable, approvers, promotion, live, votes, difference,
+                traffic, happened);
     }
 }

@@ -3,12 +3,15 @@ package io.althing.console;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.RolloutSubjects;
 import io.althing.history.Happened;
+import io.althing.history.LogEntry;
+import io.althing.registry.Event;
+import io.althing.registry.RollbackVoteId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An entry of the audit log in words, with links to the models and rollouts that it speaks of. */
+/** An entry of the audit log in words, with links to the models, versions, rollouts, votes and policy sets that it speaks of. */
 public record StoryLine(Happened entry, List<Link> links) {
     /** A region's return may name hundreds. */
     private static final int MOST = 3;
@@ -20,20 +23,44 @@ public record StoryLine(Happened entry, List<Link> links) {
     /** A link to another page of the console. */
     public record Link(String words, String address) {}
 
-    /** For a page that is about the entries' rollout anyway. */
-    public static List<StoryLine> bare(List<Happened> entries) {
+    static List<StoryLine> bare(List<Happened> entries) {
         return entries.stream().map(entry -> new StoryLine(entry, List.of())).toList();
     }
 
+    /** For a page that names the entry's rollout and version anyway. */
+    static StoryLine within(Happened words, LogEntry entry, RolloutSubjects subjects) {
+        return new StoryLine(words, votes(entry, subjects).toList());
+    }
+
     /** @param fields what the entry is found by */
-    static StoryLine of(Happened entry, Map<EntryField, Set<String>> fields, RolloutSubjects subjects) {
+    static StoryLine of(LogEntry entry, Map<EntryField, Set<String>> fields, RolloutSubjects subjects) {
         Set<String> models = fields.getOrDefault(EntryField.MODEL, Set.of());
-        return new StoryLine(entry.about(models), Stream.concat(
-                models.stream().limit(MOST).map(model -> new Link(model, "/console/models/" + model)),
-                fields.getOrDefault(EntryField.ROLLOUT, Set.of()).stream().limit(MOST)
-                        .flatMap(id -> subjects.of(id).stream().map(subject -> new Link(
-                                "rollout of " + (models.size() > 1 ? subject.model() + " " : "") + subject.version(),
-                                "/console/rollouts/" + id))))
-                .toList());
+        Stream<Link> versions = models.stream().filter(model -> models.size() == 1)
+                .flatMap(model -> fields.getOrDefault(EntryField.VERSION, Set.of()).stream().limit(MOST).map(
+                        version -> new Link("version " + version,
+                                "/console/models/" + model + "/versions/" + version)));
+        Stream<Link> rollouts = fields.getOrDefault(EntryField.ROLLOUT, Set.of()).stream().limit(MOST)
+                .flatMap(id -> subjects.of(id).stream().map(subject -> new Link(
+                        "rollout of " + (models.size() > 1 ? subject.model() + " " : "") + subject.version(),
+                        "/console/rollouts/" + id)));
+        return new StoryLine(Happened.of(entry).about(models),
+                Stream.of(models.stream().limit(MOST).map(model -> new Link(model, "/console/models/" + model)),
+                        versions, rollouts, votes(entry, subjects)).flatMap(each -> each).toList());
+    }
+
+    /** The rollback votes that the entry opens, adds to or ends. */
+    static Stream<RollbackVoteId> votes(LogEntry entry) {
+        return entry.events().stream().flatMap(event -> switch (event) {
+            case Event.RollbackVoteOpened e -> Stream.of(e.rollbackVote());
+            case Event.VoteCast e -> Stream.of(e.vote().rollbackVote());
+            case Event.VoterExcused e -> Stream.of(e.rollbackVote());
+            case Event.RollbackVoteSettled e -> Stream.of(e.rollbackVote());
+            default -> Stream.<RollbackVoteId>empty();
+        }).distinct();
+    }
+
+    private static Stream<Link> votes(LogEntry entry, RolloutSubjects subjects) {
+        return votes(entry).limit(MOST).flatMap(vote -> subjects.rolloutOf(vote.value()).stream()
+                .map(rollout -> new Link("rollback vote", "/console/rollouts/" + rollout + "#vote-" + vote)));
     }
 }

@@ -13,9 +13,9 @@ let tag = '';
 let asked = 0;
 let answered = Date.now();
 
-// A button that is replaced while it is held down gets no click.
+// A button that is replaced while it is held down gets no click, and a form would lose its files.
 function still() {
-  return document.hidden || dialog.open || content.querySelector('input:focus, select:focus, button:active, a:active') || content.dataset.still;
+  return document.hidden || dialog.open || content.querySelector('form.form, input:focus, select:focus, button:active, a:active') || content.dataset.still;
 }
 
 // The same for a link, a field or a button in every version of the page, and another for a button that does something else.
@@ -363,6 +363,9 @@ dialog?.querySelector('form').addEventListener('submit', event => { event.preven
 
 const form = document.querySelector('#sign-in');
 
+// A link to a vote keeps its # on the way here.
+const place = () => location.hash.startsWith('#vote-') ? location.hash : '';
+
 async function signIn(token) {
   // a header cannot hold these, so fetch would fail as if the node were away
   if (/[^\0-\xff]/.test(token)) {
@@ -370,14 +373,14 @@ async function signIn(token) {
     return;
   }
   const answer = await fetch('/console/signin', {method: 'POST', headers: {Authorization: `Bearer ${token}`}}).catch(() => undefined);
-  if (answer?.ok) location.replace(form.dataset.next);
+  if (answer?.ok) location.replace(form.dataset.next + place());
   else document.querySelector('#sign-in-fault').textContent = await answer?.text() ?? 'This node does not answer; try again, or in the console of another region';
 }
 
 if (form) {
   form.addEventListener('submit', event => { event.preventDefault(); signIn(document.querySelector('#token').value.trim()); });
   // `althing up` prints an address with a token behind the #, which browsers keep to themselves
-  const byAddress = () => location.hash.length > 1 && signIn(location.hash.slice(1));
+  const byAddress = () => location.hash.length > 1 && !place() && signIn(location.hash.slice(1));
   window.addEventListener('hashchange', byAddress);
   byAddress();
 }

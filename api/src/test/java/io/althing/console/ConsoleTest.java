@@ -169,6 +169,13 @@ class ConsoleTest {
         assertThat(browser.value("[...document.querySelectorAll('.wide')].map(t => t.scrollWidth - t.clientWidth)"))
                 .as("on a phone, no column is out of sight").isNotEmpty().allMatch(hidden -> hidden.asInt() == 0);
 
+        browser.follow("Compare with the version before");
+        assertThat(browser.text()).contains("digits v1 and v2", "quarantined");
+        requireAccessible("comparison");
+        browser.follow("v2");
+        requireAccessible("version");
+
+        browser.window(390, 800, false);
         browser.follow("rollouts");
         browser.value("document.querySelector('select[name=state]').value = 'rolled back'");
         browser.press("Search");

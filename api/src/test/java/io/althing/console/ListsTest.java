@@ -139,6 +139,32 @@ class ListsTest {
     }
 
     @Test
+    void an_impossible_day_is_named_beside_the_form() {
+        assertThat(page("/console/rollouts?until=2026-02-30&q=kept")).contains("value=\"kept\"", "2026-02-30",
+                "is no day");
+    }
+
+    @Test
+    void the_latest_rollout_may_be_a_request_that_was_aborted_beside_one_that_is_still_watched(@TempDir Path data) {
+        try (TestRegion other = TestRegion.start(data)) {
+            other.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            Moves.agreeOnPoliciesThatAskForApproval(other);
+            Stream.of(Town.V1, Town.V2, Town.V3).forEach(version -> Moves.register(other, version));
+            Moves.rollOut(other, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+            String watched = Moves.rollOut(other, Town.V2, "[\"ap-south\"]", Town.AP, 0);
+            other.as(Town.OPERATOR).post("/v1/models/digits/rollback", "{\"reason\":\"wrong\"}");
+            Moves.confirm(other, Town.AP);
+            assertThat(other.as(Town.OPERATOR).get("/console/models").body()).contains(watched);
+
+            var beside = new RolloutId(id(1));
+            other.propose(Town.OPERATOR,
+                    new Command.RequestRollout(beside, Town.DIGITS, Town.V3, List.of(Town.AP), ""));
+            other.propose(Town.OPERATOR, new Command.AbortRollout(beside, "too early"));
+            assertThat(other.as(Town.OPERATOR).get("/console/models").body()).contains(id(1)).doesNotContain(watched);
+        }
+    }
+
+    @Test
     void history_leads_to_the_model_and_to_a_rollout_that_has_ended() {
         String entry = "/console/audit/" + (region.store().audit().size() - 1);
         for (String address : List.of("/", "/console/audit", entry)) {

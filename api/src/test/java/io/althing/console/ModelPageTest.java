@@ -36,7 +36,7 @@ class ModelPageTest {
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "no longer needed"));
         reports.addAll(confirmed(50));
 
-        assertThat(page().with(reports, Instant.ofEpochSecond(100)).history()).containsOnlyOnce("<rect")
+        assertThat(page().with(reports, Instant.ofEpochSecond(100)).chart().wide()).containsOnlyOnce("<rect")
                 .contains("width='294.0'");
     }
 
@@ -47,7 +47,7 @@ class ModelPageTest {
         var reports = new ArrayList<>(confirmed(0));
         reports.add(new Happened.Dated(Instant.ofEpochSecond(50), new Event.RegionRemoved(Town.AP, "gone")));
 
-        assertThat(page().with(reports, Instant.ofEpochSecond(100)).history()).containsOnlyOnce("<rect")
+        assertThat(page().with(reports, Instant.ofEpochSecond(100)).chart().wide()).containsOnlyOnce("<rect")
                 .contains("width='294.0'");
     }
 
@@ -65,7 +65,7 @@ class ModelPageTest {
         var report = new Event.ActualReported(Town.DIGITS, Town.AP, actual, Town.signed(Town.AP));
 
         assertThat(page().with(List.of(new Happened.Dated(Instant.EPOCH, report)), Instant.ofEpochSecond(100))
-                .history()).contains(">v2<").doesNotContain(">v1<");
+                .chart().wide()).contains(">v2<").doesNotContain(">v1<");
     }
 
     private static Happened.Dated serves(Region region, String version, long second) {
@@ -78,7 +78,7 @@ class ModelPageTest {
     @Test
     void a_band_does_not_cover_the_end_of_a_long_regions_name() {
         String chart = page().with(List.of(serves(new Region("australia-southeast2"), "v1", 0)),
-                Instant.ofEpochSecond(100)).history();
+                Instant.ofEpochSecond(100)).chart().wide();
 
         assertThat(Double.parseDouble(chart.replaceFirst("(?s).*<rect x='([0-9.]+)'.*", "$1"))).isGreaterThan(150);
     }
@@ -86,7 +86,8 @@ class ModelPageTest {
     @Test
     void a_version_whose_name_is_longer_than_its_band_does_not_read_as_another() {
         assertThat(page().with(List.of(serves(Town.AP, "2026.12.10", 0), serves(Town.AP, "2026.12.11", 12)),
-                Instant.ofEpochSecond(100)).history()).contains("…<", ">2026.12.11<").doesNotContain(">2026.12.10<");
+                Instant.ofEpochSecond(100)).chart().wide()).contains("…<", ">2026.12.11<")
+                .doesNotContain(">2026.12.10<");
     }
 
     @Test

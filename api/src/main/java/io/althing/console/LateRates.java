@@ -1,0 +1,47 @@
+package io.althing.console;
+
+import io.althing.audit.entry.EntryField;
+import io.althing.audit.entry.EntryFilter;
+import io.althing.history.History;
+import io.althing.history.SuccessRate;
+import io.althing.registry.ModelName;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The success rates on models' pages. Counting reads every rollout of the period, so the rates of a model with many are kept for a minute. Any
+ * thread; blocks.
+ */
+final class LateRates {
+    private static final int MANY = 100;
+    private static final Duration KEPT = Duration.ofMinutes(1);
+
+    private final History history;
+    private final Map<ModelName, Counted> kept = new ConcurrentHashMap<>();
+
+    private record Counted(List<SuccessRate> rates, Instant at) {}
+
+    LateRates(History history) {
+        this.history = history;
+    }
+
+    List<SuccessRate> of(ModelName model, Instant now) {
+        kept.values().removeIf(counted -> Duration.between(counted.at(), now).abs().compareTo(KEPT) > 0);
+        return Optional.ofNullable(kept.get(model)).map(Counted::rates).orElseGet(() -> count(model, now));
+    }
+
+    private List<SuccessRate> count(ModelName model, Instant now) {
+        Instant since = now.minus(History.USUAL);
+        List<SuccessRate> rates = history.success(Optional.of(model), since);
+        EntryFilter requests = LogWalk.about(model).with(EntryField.ACTION, "request-rollout")
+                .between(Optional.of(since), Optional.empty());
+        if (history.newest(requests, MANY).size() == MANY) {
+            kept.put(model, new Counted(rates, now));
+        }
+        return rates;
+    }
+}

@@ -1,0 +1,47 @@
+package io.althing.console;
+
+import io.althing.audit.entry.EntryField;
+import io.althing.audit.entry.EntryFilter;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.codec.RecordJson;
+import io.althing.history.Happened;
+import io.althing.history.LogEntry;
+import io.althing.registry.Event;
+import io.althing.registry.ModelName;
+import io.althing.search.AuditSearch;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Walks back through the audit log, and reads only the entries that are asked for. Any thread; blocks. */
+record LogWalk(AuditSearch search) {
+    private static final AuditEntryCodec CODEC = new AuditEntryCodec(new RecordJson());
+
+    /** An event, and the entry that has it. */
+    record Found<E extends Event>(E event, LogEntry entry) {
+        Happened happened() {
+            return Happened.of(entry);
+        }
+    }
+
+    /**
+     * The events of one type in the entries that pass the filter, newest first.
+     *
+     * @param start the newest entry to look at; empty for the end of the log
+     */
+    <E extends Event> Stream<Found<E>> back(Class<E> type, EntryFilter filter, Optional<Long> start) {
+        EntryFilter typed = filter.with(EntryField.EVENT, AuditEntryCodec.eventType(type));
+        Function<Optional<Long>, AuditSearch.Page> from = at -> search
+                .find(new AuditSearch.Query(typed, AuditSearch.Order.NEWEST_FIRST, at, 1));
+        return Stream.iterate(Optional.of(from.apply(start)), Optional::isPresent,
+                page -> page.flatMap(AuditSearch.Page::next).map(next -> from.apply(Optional.of(next))))
+                .flatMap(page -> page.orElseThrow().entries().stream())
+                .map(entry -> new LogEntry(entry.index(), CODEC.read(entry.bytes())))
+                .flatMap(entry -> entry.events(type).map(event -> new Found<>(event, entry)));
+    }
+
+    /** The entries about the model. */
+    static EntryFilter about(ModelName model) {
+        return EntryFilter.ALL.with(EntryField.MODEL, model.value());
+    }
+}

@@ -1,0 +1,26 @@
+package io.althing.console;
+
+import io.althing.registry.ModelName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The form that compares two versions of a model.
+ *
+ * @param offered the newest versions, newest first
+ * @param more whether there are others, so that a name must be typed
+ * @param a what the form has chosen at first, and {@code b}
+ */
+public record VersionChoice(ModelName model, List<String> offered, boolean more, String a, String b) {
+    public VersionChoice {
+        offered = List.copyOf(offered);
+    }
+
+    /** A form that compares the version with the one registered before it, or else with the newest other; empty if there is no other. */
+    static Optional<VersionChoice> around(ModelName model, List<String> offered, boolean more, String version) {
+        return Stream.concat(offered.stream().skip(offered.indexOf(version) + 1L), offered.stream())
+                .filter(other -> !other.equals(version)).findFirst()
+                .map(other -> new VersionChoice(model, offered, more, other, version));
+    }
+}

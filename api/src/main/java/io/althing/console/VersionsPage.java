@@ -1,0 +1,175 @@
+package io.althing.console;
+
+import io.althing.audit.entry.EntryField;
+import io.althing.audit.entry.EntryFilter;
+import io.althing.history.Happened;
+import io.althing.registry.Event;
+import io.althing.registry.Lineage;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
+import io.althing.store.Consistency;
+import io.althing.store.RegistryStore;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One version of a model, or two side by side: all that was registered with each, by whom, and how its rollouts ended.
+ *
+ * @param fault why a version that was asked for is missing, or the audit log could not be read; empty if all is there
+ */
+public record VersionsPage(PageLayout layout, ModelName model, List<Column> columns, Optional<VersionChoice> choice,
+        String fault) {
+    /** So many of a version's rollouts are shown. */
+    public static final int ROLLOUTS = 10;
+
+    public VersionsPage {
+        columns = List.copyOf(columns);
+    }
+
+    /**
+     * A version.
+     *
+     * @param registered its entry in the audit log; empty if that cannot be read
+     * @param rollouts the newest first
+     */
+    public record Column(ModelVersion version, Optional<Happened> registered, List<Rollout> rollouts) {
+        public Column {
+            rollouts = List.copyOf(rollouts);
+        }
+
+        public String name() {
+            return version.version().value();
+        }
+    }
+
+    /** Facts of one kind. */
+    public record Group(String title, List<Fact> facts) {
+        public Group {
+            facts = List.copyOf(facts);
+        }
+    }
+
+    /** @param values one for each version; empty where it has none */
+    public record Fact(String name, List<String> values) {
+        public Fact {
+            values = List.copyOf(values);
+        }
+
+        public boolean differs() {
+            return values.stream().distinct().count() > 1;
+        }
+
+        /** By how much the second number exceeds the first; empty unless both are numbers of a usual size, and differ. */
+        public String change() {
+            List<BigDecimal> numbers = values.stream().filter(NUMBER.asMatchPredicate()).map(BigDecimal::new).toList();
+            if (numbers.size() < 2 || numbers.getFirst().compareTo(numbers.getLast()) == 0) {
+                return "";
+            }
+            BigDecimal by = numbers.getLast().subtract(numbers.getFirst());
+            return (by.signum() > 0 ? "+" : "") + by.round(new MathContext(6)).stripTrailingZeros().toPlainString();
+        }
+    }
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
+
+    /** @param names of one version or two, as they were typed */
+    static Optional<VersionsPage> of(RegistryState state, ModelName model, List<String> names, PageLayout layout) {
+        Function<String, Optional<ModelVersion>> find = name -> state.get(Table.VERSIONS, Table.key(model, name));
+        String fault = names.stream().filter(name -> find.apply(name).isEmpty()).findFirst()
+                .map(name -> name.isEmpty() ? "Name two versions." : model + " has no version " + name + ".")
+                .orElse("");
+        List<Column> columns = names.stream().flatMap(name -> find.apply(name).stream())
+                .map(version -> new Column(version, Optional.empty(), List.of())).toList();
+        return state.get(Table.MODELS, model.value()).filter(known -> names.size() > 1 || fault.isEmpty())
+                .map(known -> new VersionsPage(layout.about(model), model, columns,
+                        Optional.of(new VersionChoice(model, List.of(), true, names.getFirst(), names.getLast())),
+                        fault));
+    }
+
+    /**
+     * A copy with what the audit log tells. Blocks.
+     *
+     * @param newest the model's newest versions, and {@code more} whether there are others
+     */
+    VersionsPage told(List<String> newest, boolean more, LogWalk log, RegistryStore store) {
+        Optional<VersionChoice> form = choice.flatMap(asked -> asked.a().equals(asked.b()) && fault.isEmpty()
+                ? VersionChoice.around(model, newest, more, asked.b())
+                : Optional.of(new VersionChoice(model, newest, more, asked.a(), asked.b())));
+        return new VersionsPage(layout, model,
+                columns.stream().map(column -> told(column.version(), log, store)).toList(), form, fault);
+    }
+
+    private Column told(ModelVersion version, LogWalk log, RegistryStore store) {
+        EntryFilter own = LogWalk.about(model).with(EntryField.VERSION, version.version().value());
+        List<RolloutId> ids = log.back(Event.RolloutRequested.class, own, Optional.empty()).map(LogWalk.Found::event)
+                .filter(request -> request.version().equals(version.version())).limit(ROLLOUTS)
+                .map(Event.RolloutRequested::rollout).toList();
+        return new Column(version,
+                log.back(Event.VersionRegistered.class, own, Optional.empty()).findFirst().map(LogWalk.Found::happened),
+                store.read(new Consistency.Local(), state -> ids.stream()
+                        .flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream()).toList()).join().value());
+    }
+
+    VersionsPage withoutLog(String why) {
+        return new VersionsPage(layout, model, columns, choice,
+                (fault + " The history cannot be read, so registrations and rollouts are not shown: " + why).strip());
+    }
+
+    /** What was registered, without the groups in which no version has anything. */
+    public List<Group> groups() {
+        return Stream.of(group("Metrics", ModelVersion::metrics),
+                group("Parameters", version -> version.lineage().parameters()),
+                group("Lineage", VersionsPage::lineage), group("Inputs and outputs", VersionsPage::tensors),
+                group("Files", VersionsPage::files)).filter(group -> !group.facts().isEmpty()).toList();
+    }
+
+    /** Whether the registry would refuse a rollout of one version where the other is served. */
+    public boolean incompatible() {
+        return columns.stream().map(column -> tensors(column.version())).distinct().count() > 1;
+    }
+
+    private Group group(String title, Function<ModelVersion, Map<String, String>> facts) {
+        List<Map<String, String>> each = columns.stream().map(Column::version).map(facts).toList();
+        return new Group(title, each.stream().flatMap(map -> map.keySet().stream()).distinct().sorted()
+                .map(name -> new Fact(name, each.stream().map(map -> map.getOrDefault(name, "")).toList())).toList());
+    }
+
+    private static Map<String, String> lineage(ModelVersion version) {
+        Lineage lineage = version.lineage();
+        Map<String, String> facts = new TreeMap<>();
+        lineage.parent().ifPresent(parent -> facts.put("parent", parent.value()));
+        lineage.dataset().ifPresent(data -> facts.put("dataset", data.value()));
+        lineage.code().ifPresent(code -> facts.put("code", code));
+        lineage.trainer().ifPresent(trainer -> facts.put("trainer", trainer));
+        lineage.run().ifPresent(run -> facts.put("run", run));
+        return facts;
+    }
+
+    private static Map<String, String> tensors(ModelVersion version) {
+        Map<String, String> facts = new TreeMap<>();
+        Map.of("input ", version.ioSchema().inputs(), "output ", version.ioSchema().outputs())
+                .forEach((side, all) -> all
+                        .forEach(tensor -> facts.put(side + tensor.name(), tensor.datatype() + " " + tensor.shape())));
+        return facts;
+    }
+
+    private static Map<String, String> files(ModelVersion version) {
+        Map<String, String> facts = new TreeMap<>();
+        version.artifacts()
+                .forEach(file -> facts.put(file.name(), String.format(Locale.ROOT, "%s, %,d bytes, SHA-256 %s",
+                        file.format(), file.size(), file.digest())));
+        return facts;
+    }
+}

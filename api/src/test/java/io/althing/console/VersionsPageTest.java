@@ -1,0 +1,93 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Actor;
+import io.althing.registry.Blob;
+import io.althing.registry.Command;
+import io.althing.registry.JournalRef;
+import io.althing.registry.Papers;
+import io.althing.registry.RollbackVoteId;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.resource.TestRegion;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A version's page and the comparison of two, as CONSOLE.md describes them. */
+class VersionsPageTest {
+    @AutoClose
+    private TestRegion region;
+
+    @BeforeEach
+    void registerTwo(@TempDir Path data) {
+        region = TestRegion.start(data);
+        region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        Moves.agreeOnPoliciesThatAskForApproval(region);
+        register(Town.OPERATOR, Town.V1, Map.of("accuracy", "0.91", "model", "7"));
+        register(Town.ADMIN, Town.V2, Map.of("accuracy", "0.935", "model", "7"));
+    }
+
+    private void register(Actor who, VersionId version, Map<String, String> metrics) {
+        Command.RegisterVersion plain = Town.version(version);
+        region.propose(who, new Command.RegisterVersion(Town.DIGITS, version, "", plain.artifacts(), plain.ioSchema(),
+                plain.lineage(), new TreeMap<>(metrics)));
+        List.of(Town.AP, Town.EU).forEach(
+                place -> region.propose(Town.node(place), new Command.ConfirmArtifacts(Town.DIGITS, version, place)));
+    }
+
+    private String page(String address) {
+        return region.as(Town.OPERATOR).get(address).body();
+    }
+
+    @Test
+    void a_rollout_leads_to_a_comparison_with_the_version_before() {
+        String first = Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+        String second = Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 0);
+
+        assertThat(page(second)).contains("/console/models/digits/compare?a=v1&amp;b=v2");
+        assertThat(page("/console/models/digits/compare?a=v1&b=v2"))
+                .containsSubsequence("by olga", "by adam", first + "\">succeeded", second + "\">running",
+                        "accuracy <small>differs", "0.91", "0.935 <small>(+0.025)", "input input</th>",
+                        "FP32 [-1, 64]", "model.onnx <small>differs")
+                .containsOnlyOnce(second).doesNotContain("model <small>differs", "cannot be rolled out");
+    }
+
+    @Test
+    void a_name_that_is_no_version_is_said_beside_the_form() {
+        assertThat(page("/console/models/digits/compare?a=v1&b=v%2F9")).contains("digits has no version v/9.",
+                ">Compare<");
+    }
+
+    @Test
+    void a_version_and_its_audit_entry_lead_to_each_other_whatever_its_metrics_are_called() {
+        String entry = "/console/audit/" + (region.store().audit().size() - 3);
+
+        assertThat(page("/console/models/digits/versions/v2")).contains(entry + "\"");
+        assertThat(page(entry)).contains("/console/models/digits/versions/v2").doesNotContain("/console/models/7");
+    }
+
+    @Test
+    void a_vote_and_its_audit_entry_lead_to_each_other() {
+        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+        String rollout = Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 0);
+        String id = rollout.replaceFirst(".*/", "");
+        long entry = region.propose(Town.agent(Town.AP),
+                new Command.OpenRollbackVote(new RollbackVoteId(id), new RolloutId(id), Town.AP,
+                        Papers.evidence(1, 4.7),
+                        "accuracy fell", Blob.of("[]".getBytes(StandardCharsets.UTF_8)), new JournalRef("journal-1", 1),
+                        Town.signed(Town.AP)))
+                .auditIndex().orElseThrow();
+
+        assertThat(page("/console/audit/" + entry)).contains(rollout + "#vote-" + id);
+        assertThat(page(rollout)).containsSubsequence("id=\"vote-" + id, ">entry " + entry + "<", "What happened");
+    }
+}
