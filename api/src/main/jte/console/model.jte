@@ -23,9 +23,9 @@
 @endfor
 </tbody></table></div></section>
 @endif
-<section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2></div>
+<section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2><a class="button" href="/console/models/${page.model().name().value()}/register">New version</a></div>
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
-@if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet: <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
+@if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet. Press "New version", or run <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
 <div class="wide"><table class="stacked"><thead><tr><th scope="col">Version</th><th scope="col">State</th><th scope="col">Serves in</th>
 @for(String metric : page.metrics())<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made from</th></tr></thead><tbody>
 @for(var version : page.versions())

@@ -2,7 +2,7 @@
 @import io.althing.page.Words
 @param ModelList page
 @template.console.layout(layout = page.layout(), content = @`
-<h1>Models</h1>
+<div class="heading"><h1>Models</h1><a class="button" href="/console/new-model">New model</a></div>
 <form class="search" role="search" action="/console/models">
 <label>Name or description <input name="q" value="${page.search().text("q")}"></label>
 <label>Owner <input name="owner" value="${page.search().text("owner")}"></label>
@@ -21,7 +21,7 @@
 @elseif(page.next().isPresent())<p class="empty">None among the models searched so far.</p>
 @elseif(page.search().from().isPresent())<p class="empty">No further model.</p>
 @elseif(!page.search().wanted().isEmpty())<p class="empty">No model matches.</p>
-@else<p class="empty">No model yet. Register one: <code>althing model create NAME</code>, then <code>althing version register NAME v1 FILE.onnx</code></p>
+@else<p class="empty">No model yet. <a href="/console/new-model">Create one</a>, or run <code>althing model create NAME</code></p>
 @endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">More models</a></p>@endif</section>
 `)

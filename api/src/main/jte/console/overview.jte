@@ -9,7 +9,7 @@
 @endif
 <section aria-labelledby="lanes"><h2 id="lanes">Regions</h2>
 @if(!page.models())
-<p class="empty">No model yet. Register one: <code>althing model create NAME</code>, then <code>althing version register NAME v1 FILE.onnx</code></p>
+<p class="empty">No model yet. <a href="/console/new-model">Create one</a>, or run <code>althing model create NAME</code></p>
 @endif
 <div class="lanes">
 @for(var lane : page.lanes())

@@ -104,10 +104,17 @@ public final class ConsoleResource implements Resource {
 
     private void bindModels(Routes routes) {
         pages.page(routes, "/console/models", this::models);
+        pages.page(routes, "/console/new-model", context -> new Draft<>("newModel", "New model", "models",
+                (state, layout) -> Optional.of(layout), UnaryOperator.identity()));
         pages.page(routes, "/console/models/:model", context -> {
             ModelName model = model(context);
             return new Draft<>("model", model.value(), "models", (state, layout) -> ModelPage.of(state, model, layout),
                     this::withHistory);
+        });
+        pages.page(routes, "/console/models/:model/register", context -> {
+            ModelName model = model(context);
+            return new Draft<>("register", "New version of " + model, "models",
+                    (state, layout) -> RegisterPage.of(state, model, layout), UnaryOperator.identity());
         });
         pages.page(routes, "/console/models/:model/versions/:version",
                 context -> versions(model(context), List.of(context.pathParam("version"))));

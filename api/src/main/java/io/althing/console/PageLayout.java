@@ -44,6 +44,12 @@ public record PageLayout(String title, String section, Region region, Actor acto
                 .allMatch(limits -> limits.regions().isEmpty() && model.filter(limits::include).isPresent());
     }
 
+    /** Whether the reader may create models, or add versions to the page's model. */
+    public boolean registers() {
+        return has(Actor.Role.OPERATOR)
+                && actor.limits().stream().allMatch(limits -> model.map(limits::include).orElse(true));
+    }
+
     /** Whether the reader may move the rollout. */
     boolean operates(Rollout rollout) {
         return has(Actor.Role.OPERATOR) && reaches(rollout);

@@ -214,6 +214,15 @@ final class Chromium implements AutoCloseable {
                 + JSON.writeValueAsString(text));
     }
 
+    /** Chooses files in a file input. */
+    void choose(String selector, Path... files) throws Exception {
+        String input = ask("Runtime.evaluate",
+                Map.of("expression", "document.querySelector(" + JSON.writeValueAsString(selector) + ")"))
+                .at("/result/objectId").asText();
+        ask("DOM.setFileInputFiles", Map.of("objectId", input, "files",
+                Stream.of(files).map(file -> file.toAbsolutePath().normalize().toString()).toList()));
+    }
+
     /** A window of this size, light or dark. */
     void window(int width, int height, boolean dark) throws Exception {
         ask("Emulation.setDeviceMetricsOverride",

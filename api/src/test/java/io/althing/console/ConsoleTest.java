@@ -7,6 +7,7 @@ import io.althing.http.Settings;
 import io.althing.page.Page;
 import io.althing.registry.Command;
 import io.althing.registry.Proposal;
+import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import io.althing.store.ForwardingStore;
@@ -14,6 +15,7 @@ import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreFailure;
 import io.althing.store.StoreStatus;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -196,6 +198,50 @@ class ConsoleTest {
         open("/console/cluster");
         requireAccessible("cluster");
         assertThat(browser.faults()).filteredOn(fault -> !fault.contains("401") && !fault.contains("409")).isEmpty();
+    }
+
+    @Test
+    void an_operator_creates_a_model_and_registers_a_file_whose_inputs_and_outputs_the_browser_reads(@TempDir Path data)
+            throws Exception {
+        Path model = Path.of("../region-agent/src/test/resources/graphs/echo.onnx");
+        try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
+            signIn(other, Town.OPERATOR.id());
+            browser.follow("Create one");
+            browser.type("[name=model]", "no name");
+            browser.press("Create");
+            browser.await("document.body.innerText.includes('is not a model name')");
+            requireAccessible("new model");
+            browser.type("[name=model]", "echo");
+            browser.press("Create");
+            browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
+
+            browser.follow("New version");
+            browser.choose("[name=files]", Files.writeString(data.resolve("notes.onnx"), "no model"));
+            browser.await("document.body.innerText.includes('notes.onnx is not an ONNX model')");
+            requireAccessible("new version");
+            browser.choose("[name=files]", model);
+            browser.await("document.body.innerText.includes('Read from echo.onnx')");
+            browser.type("[name=version]", "v1");
+            browser.type("[name=metrics]", "accuracy = 0.9");
+            browser.press("Register");
+            browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
+            browser.follow("v1");
+            assertThat(browser.text()).contains("by olga", "accuracy\t0.9", "input x\tBYTES [-1]",
+                    Sha256.of(Files.readAllBytes(model)).value());
+            browser.open("about:blank");
+            browser.faults().clear();
+        }
+    }
+
+    @Test
+    void the_browser_computes_the_digest_of_a_file_of_any_length() throws Exception {
+        open("/console/signin");
+        for (int length : new int[]{0, 55, 56, 64, (4 << 20) + 63}) {
+            assertThat(browser.value("import('" + Assets.address("files.js") + "').then(program => program.sha256("
+                    + "new Blob(['é'.repeat(" + length / 2 + "), 'x'.repeat(" + length % 2 + ")]), () => {}))")
+                    .asText())
+                    .isEqualTo(Sha256.of("é".repeat(length / 2) + "x".repeat(length % 2)).value());
+        }
     }
 
     @Test

@@ -90,4 +90,13 @@ class VersionsPageTest {
         assertThat(page("/console/audit/" + entry)).contains(rollout + "#vote-" + id);
         assertThat(page(rollout)).containsSubsequence("id=\"vote-" + id, ">entry " + entry + "<", "What happened");
     }
+
+    @Test
+    void whoever_may_not_register_is_told_who_can() {
+        for (String form : List.of("/console/new-model", "/console/models/digits/register")) {
+            assertThat(region.as(Town.APPROVER).get(form).body()).contains("needs the role operator")
+                    .doesNotContain("class=\"form\"");
+            assertThat(page(form)).contains("class=\"form\"");
+        }
+    }
 }

@@ -1,0 +1,31 @@
+package io.althing.console;
+
+import io.althing.codec.RecordJson;
+import io.althing.registry.IoSchema;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Table;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * The form for a new version of a model.
+ *
+ * @param served a version that a region has as its stable one; only a version with the same inputs and outputs can follow it
+ */
+public record RegisterPage(PageLayout layout, ModelName model, Optional<ModelVersion> served) {
+    private static final RecordJson JSON = new RecordJson();
+
+    static Optional<RegisterPage> of(RegistryState state, ModelName name, PageLayout layout) {
+        return state.get(Table.MODELS, name.value()).map(model -> new RegisterPage(layout.about(name), name,
+                state.all(Table.TARGETS, name + "/").stream().flatMap(target -> target.stable().stream())
+                        .flatMap(version -> state.get(Table.VERSIONS, Table.key(name, version)).stream()).findFirst()));
+    }
+
+    /** The inputs and outputs of the served version, as JSON; empty if none is served. */
+    public String servedSchema() {
+        return served.map(version -> new String(JSON.write(IoSchema.class, version.ioSchema()), StandardCharsets.UTF_8))
+                .orElse("");
+    }
+}

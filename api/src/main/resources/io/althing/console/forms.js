@@ -1,0 +1,189 @@
+// The forms that create a model, register a version and edit a policy.
+const form = document.querySelector('form.form');
+const fault = form.querySelector('[role=alert]');
+const field = name => form.elements[name].value.trim();
+const OWN = {'X-Requested-With': 'console'};
+const AGAIN = 'Press the button once more';
+
+// ---- asking the node ----
+
+function refusal(status, said) {
+  if (status === 401) return new Error('Your sign-in has ended. Sign in again in another tab, and press the button once more');
+  return new Error(said?.detail ?? `The node answers ${status}`);
+}
+
+async function ask(method, path, body, headers) {
+  const answer = await fetch(path, {
+    method, headers: {...OWN, ...body && {'Content-Type': 'application/json'}, ...headers}, body: body && JSON.stringify(body), signal: AbortSignal.timeout(15_000),
+  }).catch(() => undefined);
+  return {status: answer?.status, said: await answer?.json().catch(() => undefined)};
+}
+
+let unsettled = {};
+
+// The same again after no answer is the same request, which takes effect once.
+async function change(method, path, body) {
+  const text = JSON.stringify(body);
+  if (unsettled.text !== text) unsettled = {text, key: crypto.getRandomValues(new Uint32Array(4)).join('-')};
+  const {status, said} = await ask(method, path, body, {'Idempotency-Key': unsettled.key});
+  // a proxy's login page comes with 200, too
+  if (status < 300 && said) return said;
+  if (!(status >= 400) || (status >= 500 && !(said?.detail && [503, 507].includes(status)))) {
+    throw new Error(`${said?.detail ?? 'This node gave no answer'}. The change may have taken effect. ${AGAIN}; it takes effect only once`);
+  }
+  if (status < 500 && ![401, 429].includes(status)) unsettled = {};
+  throw refusal(status, said);
+}
+
+// `act` gives the address at which its result is seen.
+function onSubmit(act) {
+  form.addEventListener('submit', async event => {
+    event.preventDefault();
+    const button = form.querySelector('button:not([type])');
+    const stay = leaving => leaving.preventDefault();
+    button.disabled = true;
+    fault.textContent = '';
+    addEventListener('beforeunload', stay);
+    const next = await act().catch(why => { fault.textContent = why.message; });
+    removeEventListener('beforeunload', stay);
+    button.disabled = false;
+    if (next) location.href = next; else fault.scrollIntoView({block: 'nearest'});
+  });
+}
+
+// ---- a model ----
+
+function newModel() {
+  onSubmit(async () => {
+    const {name} = await change('POST', '/v1/models', {model: field('model'), description: field('description'), ...field('owner') && {owner: field('owner')}});
+    return `/console/models/${name}`;
+  });
+}
+
+// ---- a version ----
+
+function progress(words, done, all) {
+  const box = form.querySelector('#progress');
+  box.hidden = !words;
+  box.querySelector('label').textContent = `${words}: ${(done / 1e6).toFixed(1)} of ${(all / 1e6).toFixed(1)} MB`;
+  box.querySelector('progress').value = all ? done / all : 0;
+}
+
+// Only XMLHttpRequest tells how much was sent.
+function upload(file, digest) {
+  return new Promise((resolve, reject) => {
+    const request = new XMLHttpRequest();
+    request.open('PUT', `/v1/artifacts/${digest}`);
+    request.responseType = 'json';
+    Object.entries({...OWN, 'Content-Type': 'application/octet-stream'}).forEach(header => request.setRequestHeader(...header));
+    request.upload.onprogress = sent => progress(`Sending ${file.name}`, sent.loaded, file.size);
+    request.onerror = () => reject(new Error(`The upload of ${file.name} broke off, and nothing was registered. ${AGAIN}`));
+    request.onload = () => request.response?.sha256 ? resolve() : reject(refusal(request.status, request.response));
+    request.send(file);
+  });
+}
+
+function pairs(name) {
+  return Object.fromEntries(field(name).split('\n').filter(line => line.trim()).map(line => {
+    const pair = line.match(/^\s*([^=\s][^=]*?)\s*=\s*(.*?)\s*$/);
+    if (!pair) throw new Error(`The line "${line}" of the ${name} is not NAME=VALUE`);
+    return pair.slice(1);
+  }));
+}
+
+function typedSchema() {
+  let schema;
+  try { schema = JSON.parse(field('ioSchema')); } catch (why) { throw new Error(`The inputs and outputs are no JSON: ${why.message}`); }
+  const open = [schema?.inputs, schema?.outputs].flat().find(tensor => tensor?.shape === null || tensor?.datatype === null);
+  if (open) throw new Error(`The file does not say the shape or datatype of ${open.name}. Write it in place of null, such as [-1, 10], where -1 is any length`);
+  return schema;
+}
+
+function written({inputs, outputs}) {
+  const list = tensors => tensors.map(({name, datatype, shape}) => `\n  ${JSON.stringify({name, datatype, shape})}`).join(',');
+  return `{"inputs": [${list(inputs)}],\n"outputs": [${list(outputs)}]}`;
+}
+
+// Whether the file allows what was registered for another version, which may fix lengths that the file leaves open.
+function allows(own, registered) {
+  return ['inputs', 'outputs'].every(side => (side === 'outputs' || own[side].length === registered[side].length) && registered[side].every(wanted => {
+    const {datatype, shape} = own[side].find(({name}) => name === wanted.name) ?? {};
+    return datatype === wanted.datatype && (!shape || (shape.length === wanted.shape.length && shape.every((length, i) => length === wanted.shape[i] || length < 0 || wanted.shape[i] < 0)));
+  }));
+}
+
+async function newVersion() {
+  const program = import(form.dataset.program);
+  const {model, served} = form.dataset;
+  const registered = served && JSON.parse(form.dataset.schema);
+  const note = form.querySelector('#schema-note');
+  const isOnnx = () => field('format').toLowerCase() === 'onnx';
+  const stored = new Map();
+  if (registered) form.elements.ioSchema.value = written(registered);
+
+  // as an agent chooses it
+  async function inspect() {
+    const files = [...form.elements.files.files];
+    const models = files.filter(({name}) => name.endsWith('.onnx'));
+    if (models.length > 1) throw new Error(`These are ${models.length} models; choose one, with the files of its weights`);
+    const file = models[0] ?? files[0];
+    const read = await (await program).onnx(file);
+    if (!read) throw new Error(`${file.name} is not an ONNX model. Export the model to ONNX, or name its format if another server runs it`);
+    return {file, ...read, missing: read.weights.find(name => !files.some(each => each.name === name))};
+  }
+
+  async function describe() {
+    fault.textContent = '';
+    if (!isOnnx() || !form.elements.files.files.length) return;
+    try {
+      const {file, schema} = await inspect();
+      const same = registered && allows(schema, registered);
+      form.elements.ioSchema.value = written(same ? registered : schema);
+      note.className = registered && !same ? 'doubtful' : 'note';
+      note.textContent = `Read from ${file.name}.` + (!registered ? '' : same ? ` They are those of ${served}, which is served.`
+        : ` They differ from those of ${served}, so this version cannot be rolled out where ${served} is served.`);
+    } catch (why) {
+      fault.textContent = why.message;
+    }
+  }
+
+  async function store(file, name, format) {
+    if (!stored.has(file)) {
+      const digest = await (await program).sha256(file, done => progress(`Reading ${file.name}`, done, file.size))
+        .catch(() => { throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`); });
+      await upload(file, digest);
+      stored.set(file, digest);
+    }
+    return {name, format, digest: stored.get(file), size: file.size};
+  }
+
+  form.elements.files.addEventListener('change', describe);
+  form.elements.format.addEventListener('change', describe);
+  onSubmit(async () => {
+    const version = field('version');
+    // a field called dataset would hide the form's own
+    const told = {parent: field('parent'), code: field('code'), dataset: field('data'), trainer: field('trainer'), run: field('run')};
+    const lineage = Object.fromEntries(Object.entries(told).filter(([, value]) => value));
+    const body = {version, description: field('description'), ioSchema: typedSchema(), metrics: pairs('metrics'), lineage: {...lineage, parameters: pairs('parameters')}};
+    const {file, missing} = isOnnx() ? await inspect() : {};
+    if (missing) throw new Error(`${file.name} keeps weights in ${missing}; choose both files${missing.includes('/') ? ' with althing version register, since a browser sends no folders' : ''}`);
+    const [examples] = form.elements.examples.files;
+    // as Python writes it, it may have NaN
+    if (examples && !/^(?=[^]*"inputs")(?=[^]*"outputs")/.test(await examples.text())) throw new Error(`${examples.name} holds no examples; write {"inputs": rows, "outputs": answers}`);
+    // a bad or taken name is refused before a long upload; after an unsettled try, that try may have taken it
+    const known = unsettled.key ? {} : await ask('GET', `/v1/models/${model}/versions/${encodeURIComponent(version)}?consistency=local`);
+    if (known.status === 200) throw new Error(`${model} has a version ${version} already, and versions do not change; choose another name`);
+    if (known.status >= 400 && known.status < 500 && known.status !== 404) throw refusal(known.status, known.said);
+    try {
+      const artifacts = [];
+      for (const each of form.elements.files.files) artifacts.push(await store(each, each.name, field('format')));
+      if (examples) artifacts.push(await store(examples, 'reference-answers.json', 'json'));
+      await change('POST', `/v1/models/${model}/versions`, {...body, artifacts});
+    } finally {
+      progress('', 0, 0);
+    }
+    return `/console/models/${model}`;
+  });
+}
+
+({'new-model': newModel, register: newVersion})[form.getAttribute('id')]();
