@@ -2,8 +2,9 @@
 @import io.althing.page.Words
 @param PoliciesPage page
 @template.console.layout(layout = page.layout(), content = @`
-<h1>Policies</h1>
+<div class="heading"><h1>Policies</h1><a class="button" href="/console/policies/history">History</a></div>
 <p class="lead">@if(page.active() == 0)The regions have not agreed on policies yet; those built in hold.@else Set ${page.active()} is active: the regions agreed on all of these files together.@endif</p>
+@if(!page.hasGlobal())<p>No global policy was proposed yet. <a href="/console/policies/edit">Write one</a></p>@endif
 @if(page.candidate().isPresent())
 !{var candidate = page.candidate().get();}
 <section aria-labelledby="candidate"><h2 id="candidate">Set ${candidate.number()} <span class="state">${Words.of(candidate.state())}</span></h2>
@@ -14,13 +15,9 @@
 </tbody></table></div></section>
 @endif
 @for(var file : page.files())
-<section><h2>${file.of()} <span class="state">${file.state()}</span></h2>
-@if(!file.changes().isEmpty())
-<div class="wide"><table><thead><tr><th scope="col">Changes</th><th scope="col">Now</th><th scope="col">Then</th></tr></thead><tbody>
-@for(var change : file.changes())<tr><td>${change.field()}</td><td><del>${change.before()}</del></td><td><ins>${change.after()}</ins></td></tr>@endfor
-</tbody></table></div>
-@endif
-<pre tabindex="0">${file.text()}</pre>
-<details><summary>The values that count; the text above is as its author sent it</summary><pre tabindex="0">${file.fields()}</pre></details></section>
+<section><div class="heading"><h2>${file.of()} <span class="state">${file.state()}</span></h2><a class="button" href="${file.editor()}" aria-label="Edit the policy of ${file.of()}">Edit</a></div>
+@if(!file.changes().isEmpty())@template.console.changes(changes = file.changes(), before = "Active", after = "Proposed")@endif
+<pre>${file.text()}</pre>
+<details><summary>The values that count; the text above is as its author sent it</summary><pre>${file.fields()}</pre></details></section>
 @endfor
 `)

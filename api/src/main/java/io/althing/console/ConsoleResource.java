@@ -53,6 +53,7 @@ public final class ConsoleResource implements Resource {
     private final AgentPages agents;
     private final PageServer pages;
     private final LogWalk log;
+    private final PolicyPages policies;
     private final LatestRequests requests;
     private final LateRates rates;
     private final PastRollouts past = new PastRollouts();
@@ -70,6 +71,7 @@ public final class ConsoleResource implements Resource {
         this.agents = agents;
         this.pages = new PageServer(api, agents);
         this.log = new LogWalk(search);
+        this.policies = new PolicyPages(api.store(), log);
         this.requests = new LatestRequests(log, api.store());
         this.rates = new LateRates(history);
     }
@@ -92,8 +94,7 @@ public final class ConsoleResource implements Resource {
                     page -> postmortem(page.getKey(), page.getValue()));
         });
         bindModels(routes);
-        pages.page(routes, "/console/policies", context -> new Draft<>("policies", "Policies", "policies",
-                (state, layout) -> Optional.of(PoliciesPage.of(state, layout)), UnaryOperator.identity()));
+        policies.bind(routes, pages);
         pages.page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
                 (state, layout) -> Optional.of(ClusterPage.of(state, api.store().status(), layout)),
                 page -> page.with(api.meters())));

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 
 /** What the regions agreed on, what is proposed, and who objects. */
 public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> candidate, List<File> files) {
+    private static final String ALL = "all regions";
+
     public PoliciesPage {
         files = List.copyOf(files);
     }
@@ -35,28 +37,37 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
         public File {
             changes = List.copyOf(changes);
         }
+
+        /** The address of its editor. */
+        public String editor() {
+            return "/console/policies/edit" + (of.equals(ALL) ? "" : "?region=" + of);
+        }
     }
 
-    static PoliciesPage of(RegistryState state, PageLayout layout) {
+    static PoliciesPage of(RegistryState state, PolicyLanguage language, PageLayout layout) {
         PolicyState now = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial);
         Optional<PolicySet> active = state.get(Table.POLICY_SETS, Table.ordinal(now.active()));
         var files = new ArrayList<File>();
-        state.all(Table.GLOBAL_POLICIES, "").forEach(file -> files.add(new File("all regions",
+        state.all(Table.GLOBAL_POLICIES, "").forEach(file -> files.add(new File(ALL,
                 word(active.map(set -> set.global().equals(file.digest())), file.leftOut()),
                 active.isEmpty()
                         ? List.of()
-                        : PolicyChanges.between(GlobalPolicy.class, Policies.global(state, now.active()),
+                        : language.changes(Policies.global(state, now.active()),
                                 file.policy()),
                 text(state, file.file()), PolicyChanges.fields(GlobalPolicy.class, file.policy()))));
         state.all(Table.REGION_POLICIES, "").forEach(file -> files.add(new File(file.policy().region().value(),
                 word(active.map(set -> file.digest().equals(set.files().get(file.policy().region()))), file.leftOut()),
                 active.isEmpty()
                         ? List.of()
-                        : PolicyChanges.between(RegionPolicy.class,
-                                Policies.region(state, now.active(), file.policy().region()),
+                        : language.changes(Policies.region(state, now.active(), file.policy().region()),
                                 file.policy()),
                 text(state, file.file()), PolicyChanges.fields(RegionPolicy.class, file.policy()))));
         return new PoliciesPage(layout, now.active(), candidate(state), files);
+    }
+
+    /** Whether a global policy was ever proposed. */
+    public boolean hasGlobal() {
+        return files.stream().anyMatch(file -> file.of().equals(ALL));
     }
 
     /** What keeps proposed files from becoming active. */
@@ -83,14 +94,14 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
         return Stream.concat(
                 state.all(Table.GLOBAL_POLICIES, "").stream()
                         .filter(file -> active.filter(set -> set.global().equals(file.digest())).isEmpty())
-                        .map(file -> new Proposal("all regions", file.leftOut())),
+                        .map(file -> new Proposal(ALL, file.leftOut())),
                 state.all(Table.REGION_POLICIES, "").stream()
                         .filter(file -> active
                                 .filter(set -> file.digest().equals(set.files().get(file.policy().region()))).isEmpty())
                         .map(file -> new Proposal(file.policy().region().value(), file.leftOut())));
     }
 
-    private static long active(RegistryState state) {
+    static long active(RegistryState state) {
         return state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
     }
 
@@ -98,7 +109,7 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
         return leftOut.map(why -> "left out: " + why.why()).orElse(active.orElse(false) ? "active" : "proposed");
     }
 
-    private static String text(RegistryState state, Sha256 digest) {
+    static String text(RegistryState state, Sha256 digest) {
         return state.get(Table.BLOBS, digest.value()).map(Blob::bytes).map(EditedText::lenient).orElse("");
     }
 }

@@ -45,7 +45,7 @@ public record StoryLine(Happened entry, List<Link> links) {
                         "/console/rollouts/" + id)));
         return new StoryLine(Happened.of(entry).about(models),
                 Stream.of(models.stream().limit(MOST).map(model -> new Link(model, "/console/models/" + model)),
-                        versions, rollouts, votes(entry, subjects)).flatMap(each -> each).toList());
+                        versions, rollouts, votes(entry, subjects), policies(entry)).flatMap(each -> each).toList());
     }
 
     /** The rollback votes that the entry opens, adds to or ends. */
@@ -62,5 +62,16 @@ public record StoryLine(Happened entry, List<Link> links) {
     private static Stream<Link> votes(LogEntry entry, RolloutSubjects subjects) {
         return votes(entry).limit(MOST).flatMap(vote -> subjects.rolloutOf(vote.value()).stream()
                 .map(rollout -> new Link("rollback vote", "/console/rollouts/" + rollout + "#vote-" + vote)));
+    }
+
+    private static Stream<Link> policies(LogEntry entry) {
+        return entry.events().stream().flatMap(event -> switch (event) {
+            case Event.PolicySetActivated e ->
+                Stream.of(new Link("policy set " + e.policySet(), "/console/policies/compare?b=" + e.policySet()));
+            case Event.RegionPolicyProposed e -> Stream.of(new Link("policies", "/console/policies"));
+            case Event.GlobalPolicyProposed e -> Stream.of(new Link("policies", "/console/policies"));
+            case Event.CandidateRejected e -> Stream.of(new Link("policies", "/console/policies"));
+            default -> Stream.<Link>empty();
+        });
     }
 }

@@ -186,4 +186,87 @@ async function newVersion() {
   });
 }
 
-({'new-model': newModel, register: newVersion})[form.getAttribute('id')]();
+// ---- a policy ----
+
+function element(tag, className, ...content) {
+  const made = Object.assign(document.createElement(tag), {className});
+  made.append(...content);
+  return made;
+}
+
+function select(text, line) {
+  const lines = text.value.split('\n');
+  const start = lines.slice(0, line - 1).reduce((sum, each) => sum + each.length + 1, 0);
+  text.focus();
+  text.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
+  text.scrollTop = (line - 3) * text.scrollHeight / Math.max(lines.length, text.rows);
+}
+
+function showCheck({faults, warnings, changes}, text) {
+  const verdict = form.querySelector('#verdict');
+  const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
+  verdict.className = faults.length ? 'bad' : '';
+  verdict.textContent = faults.length ? count(faults.length, 'fault')
+    : `No fault, ${warnings.length ? `${count(warnings.length, 'warning')}, ` : ''}${count(changes.length, 'change')} from the active policy`;
+  const place = line => Object.assign(element('button', 'quiet', `Line ${line}`), {type: 'button', onclick: () => select(text, line)});
+  form.querySelector('#findings').replaceChildren(
+    ...faults.map(({line, words}) => element('li', '', ...line ? [place(line), ' '] : [], words)),
+    ...warnings.map(words => element('li', 'doubtful', words)));
+  const value = (tag, words) => element('td', '', words ? element(tag, '', words) : '–');
+  form.querySelector('#changes').hidden = !changes.length;
+  form.querySelector('#changes tbody').replaceChildren(
+    ...changes.map(each => element('tr', '', Object.assign(element('th', '', each.field), {scope: 'row'}), value('del', each.before), value('ins', each.after))));
+}
+
+function editPolicy() {
+  const {region, digest, name} = form.dataset;
+  const text = form.elements.text;
+  const original = text.value;
+  // an edit outlasts a reload and a new sign-in, and remembers which file it began with
+  const key = `policy ${region}`;
+  const draft = JSON.parse(sessionStorage.getItem(key)) ?? {text: original, base: digest};
+  const CHANGED = 'Another file was proposed since you began this edit';
+  let timer;
+  text.value = draft.text;
+
+  async function check() {
+    const asked = text.value;
+    const {status, said} = await ask('POST', '/console/policies/check', {...region && {region}, text: asked});
+    if (!said?.faults) throw status ? refusal(status, said) : new Error('This node does not answer');
+    if ((said.proposed ?? '') !== draft.base) said.warnings.unshift(`${CHANGED}, and your text lacks its changes. "Discard my changes" shows that file.`);
+    if (asked === text.value) showCheck(said, text);
+    return said;
+  }
+
+  function recheck() {
+    check().catch(why => {
+      showCheck({faults: [], warnings: [why.message], changes: []}, text);
+      form.querySelector('#verdict').textContent = 'Not checked';
+    });
+  }
+
+  text.addEventListener('input', () => {
+    if (text.value === original) sessionStorage.removeItem(key); else sessionStorage.setItem(key, JSON.stringify({...draft, text: text.value}));
+    fault.textContent = '';
+    clearTimeout(timer);
+    timer = setTimeout(recheck, 300);
+  });
+  form.querySelector('#discard').addEventListener('click', () => { sessionStorage.removeItem(key); location.reload(); });
+  form.querySelector('#download').addEventListener('click', () => {
+    Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();
+  });
+  onSubmit(async () => {
+    const {proposal, proposed = ''} = await check();
+    if (!proposal) throw new Error('Mend the faults first');
+    if (proposed !== draft.base && !unsettled.key) {
+      draft.base = proposed;
+      throw new Error(`${CHANGED}. To replace it with yours, press the button once more`);
+    }
+    await change('PUT', '/v1/policies/global', proposal);
+    sessionStorage.removeItem(key);
+    return '/console/policies';
+  });
+  recheck();
+}
+
+({'new-model': newModel, register: newVersion, policy: editPolicy})[form.getAttribute('id')]();

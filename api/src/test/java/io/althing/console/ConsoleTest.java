@@ -176,6 +176,15 @@ class ConsoleTest {
         requireAccessible("comparison");
         browser.follow("v2");
         requireAccessible("version");
+        browser.follow("policies");
+        browser.follow("History");
+        requireAccessible("history of policies");
+        browser.follow("Set 1");
+        requireAccessible("policy sets");
+        browser.follow("policies");
+        browser.follow("Edit");
+        browser.await("document.querySelector('#findings li')");
+        requireAccessible("editor");
 
         browser.window(390, 800, false);
         browser.follow("rollouts");

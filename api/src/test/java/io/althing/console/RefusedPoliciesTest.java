@@ -30,12 +30,12 @@ class RefusedPoliciesTest extends OverviewSetUp {
                     Town.signed(region)));
         }
         assertThat(needs()).contains("the regions do not agree on their policies");
-        assertThat(PoliciesPage.of(town.state(), layout).candidate()).isPresent();
+        assertThat(PoliciesPage.of(town.state(), new StoredPolicies(), layout).candidate()).isPresent();
 
         town.proposes(Papers.regionPolicy(Town.AP));
 
         assertThat(needs()).isEmpty();
-        assertThat(PoliciesPage.of(town.state(), layout).candidate()).isEmpty();
+        assertThat(PoliciesPage.of(town.state(), new StoredPolicies(), layout).candidate()).isEmpty();
     }
 
     @Test
@@ -44,7 +44,8 @@ class RefusedPoliciesTest extends OverviewSetUp {
                 Papers.global(GlobalPolicy.OnSilence.ROLLBACK));
         town.does(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
 
-        assertThat(Page.of("console/policies.jte", PoliciesPage.of(town.state(), layout))).contains("Set 2")
+        assertThat(Page.of("console/policies.jte", PoliciesPage.of(town.state(), new StoredPolicies(), layout)))
+                .contains("Set 2")
                 .doesNotContain("Changes the files of");
     }
 
@@ -52,7 +53,7 @@ class RefusedPoliciesTest extends OverviewSetUp {
     void the_values_that_count_are_shown_whatever_text_came_with_them() {
         town.proposes(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE));
 
-        PoliciesPage page = PoliciesPage.of(town.state(), layout);
+        PoliciesPage page = PoliciesPage.of(town.state(), new StoredPolicies(), layout);
         PoliciesPage.File file = page.files().stream().filter(each -> each.of().equals("ap-south")).findFirst()
                 .orElseThrow();
         assertThat(file.fields().lines()).contains("region: ap-south", "strategy: all-at-once");
@@ -65,7 +66,8 @@ class RefusedPoliciesTest extends OverviewSetUp {
                 new Command.ProposeGlobalPolicy(Papers.global().policy(),
                         Blob.of("\uFEFF# für alle".getBytes(StandardCharsets.UTF_16LE))));
 
-        assertThat(PoliciesPage.of(town.state(), layout).files().getFirst().text()).isEqualTo("# für alle");
+        assertThat(PoliciesPage.of(town.state(), new StoredPolicies(), layout).files().getFirst().text())
+                .isEqualTo("# für alle");
     }
 
     @Test

@@ -1,0 +1,107 @@
+package io.althing.console;
+
+import io.althing.console.PolicyLanguage.Fault;
+import io.althing.console.PolicyLanguage.Reading;
+import io.althing.page.FieldChange;
+import io.althing.registry.Blob;
+import io.althing.registry.Command;
+import io.althing.registry.FieldFault;
+import io.althing.registry.GlobalPolicy;
+import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRecord;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Sha256;
+import io.althing.registry.Table;
+import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.PolicyRules;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What the editor shows of a text while it is typed.
+ *
+ * @param warnings likely mistakes, conflicts with the other active files, and regions that would object
+ * @param changes in what it differs from the active policy
+ * @param proposal the body of the request that proposes it; empty unless it is a global policy without faults
+ * @param proposed the digest of the text that was proposed last, by which the editor notices somebody else's change
+ */
+public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldChange> changes,
+        Optional<Command.ProposeGlobalPolicy> proposal, Optional<Sha256> proposed) {
+    public PolicyCheck {
+        faults = List.copyOf(faults);
+        warnings = List.copyOf(warnings);
+        changes = List.copyOf(changes);
+    }
+
+    /** @param region whose file the text is meant to be; empty for the global one */
+    public static PolicyCheck of(RegistryState state, Optional<Region> region, Blob text, Reading reading,
+            PolicyLanguage language) {
+        var active = new Active(state, language);
+        Optional<Sha256> proposed = PolicyEditor.proposed(state, region);
+        if (reading instanceof Reading.ForAll global && region.isEmpty()) {
+            return active.global(global.policy(), text, proposed);
+        }
+        if (reading instanceof Reading.ForRegion own && region.equals(Optional.of(own.policy().region()))) {
+            return active.region(own, proposed);
+        }
+        List<Fault> faults = reading instanceof Reading.Faulty faulty
+                ? faulty.faults()
+                : List.of(new Fault(0, region
+                        .map(own -> "this is the file of " + own + "; write kind: RegionPolicy and metadata.region: "
+                                + own)
+                        .orElse("this is the file of all regions; write kind: GlobalPolicy")));
+        return new PolicyCheck(faults, List.of(), List.of(), Optional.empty(), proposed);
+    }
+
+    private record Active(RegistryState state, PolicyLanguage language) {
+        PolicyCheck global(GlobalPolicy policy, Blob file, Optional<Sha256> proposed) {
+            List<FieldFault> own = PolicyRules.faults(policy, regions());
+            return new PolicyCheck(faults(own),
+                    PolicyRules.faults(files(), policy, regions()).stream().filter(fault -> !own.contains(fault))
+                            .map(Active::words).toList(),
+                    language.changes(Policies.global(state, set()), policy),
+                    Optional.of(new Command.ProposeGlobalPolicy(policy, file)).filter(good -> own.isEmpty()), proposed);
+        }
+
+        PolicyCheck region(Reading.ForRegion read, Optional<Sha256> proposed) {
+            RegionPolicy policy = read.policy();
+            List<RegionPolicy> others = files().stream().filter(file -> !file.region().equals(policy.region()))
+                    .toList();
+            GlobalPolicy global = Policies.global(state, set());
+            List<FieldFault> known = PolicyRules.faults(others, global, regions());
+            Stream<String> conflicts = PolicyRules
+                    .faults(Stream.concat(others.stream(), Stream.of(policy)).toList(), global, regions()).stream()
+                    .filter(fault -> !known.contains(fault)).map(Active::words);
+            List<FieldChange> changes = language.changes(Policies.region(state, set(), policy.region()), policy);
+            Stream<String> objections = others.stream().filter(other -> !changes.isEmpty())
+                    .flatMap(other -> PolicyRules.objections(other, policy).stream().map(objection -> other.region()
+                            + " objects: " + objection.field() + " is " + objection.value() + "; "
+                            + objection.bound()));
+            return new PolicyCheck(List.of(),
+                    Stream.of(conflicts, objections, read.doubts().stream()).flatMap(each -> each).distinct().toList(),
+                    changes, Optional.empty(), proposed);
+        }
+
+        private long set() {
+            return PoliciesPage.active(state);
+        }
+
+        private List<Region> regions() {
+            return state.all(Table.REGIONS, "").stream().map(RegionRecord::region).toList();
+        }
+
+        private List<RegionPolicy> files() {
+            return regions().stream().map(region -> Policies.region(state, set(), region)).toList();
+        }
+
+        private static List<Fault> faults(List<FieldFault> faults) {
+            return faults.stream().map(fault -> new Fault(0, words(fault))).toList();
+        }
+
+        private static String words(FieldFault fault) {
+            return fault.field() + " is " + fault.value() + ": " + fault.problem();
+        }
+    }
+}
