@@ -4,13 +4,29 @@
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Cluster ${page.clusterId()}</h1>
 <section aria-labelledby="nodes"><h2 id="nodes">Nodes</h2>
-<div class="wide"><table><thead><tr><th scope="col">Node</th><th scope="col">Region</th><th scope="col">Part</th><th scope="col">Address</th></tr></thead><tbody>
-@for(var member : page.members())<tr><td>${member.node().value()}</td><td>${member.region().value()}</td><td>${page.part(member)}</td><td>${member.peer()}</td></tr>@endfor
+<div class="wide"><table class="stacked list"><thead><tr><th scope="col">Node</th><th scope="col">Part</th><th scope="col">State</th><th scope="col">Lag</th><th scope="col">Disk</th><th scope="col">Certificate ends</th></tr></thead><tbody>
+@for(var node : page.nodes())
+<tr class="${node.style().equals("bad") ? "down" : null}"><td>${node.member().node().value()}<div class="note">${node.member().region().value()}, ${node.member().peer()}</div></td><td>${node.part()}</td>
+<td><span class="${node.style()}">${node.state()}</span>@if(node.since().isPresent()) since @template.console.time(at = node.since().get())@endif<div class="note">${node.note()}</div></td>
+<td data-label="Lag">${node.lag()}</td><td data-label="Disk" class="${node.disk().equals("nearly full") ? "bad" : null}">${node.disk()}</td>
+<td data-label="Certificate ends">@if(node.certificateEnds().isPresent())@template.console.time(at = node.certificateEnds().get())@endif</td></tr>
+@endfor
 </tbody></table></div></section>
+<section aria-labelledby="agents"><h2 id="agents">Agents</h2>
+<div class="lanes">
+@for(var place : page.regions())
+<article class="lane"><h3>${place.region()}</h3>
+@if(!place.standing().isEmpty())<p class="bad">${place.standing()}</p>@endif
+@for(var agent : place.agents())
+<p>${agent.name()}: @if(agent.silent())<span class="bad">not heard</span> in the last 30 s@elseif(agent.trouble().isEmpty())<span class="good">up</span>@else<span class="doubtful">${agent.trouble()}</span>@endif
+@if(agent.heard().isPresent())<span class="note">last report @template.console.time(at = agent.heard().get())</span>@endif</p>
+@endfor
+@for(String advice : place.advice())<p class="doubtful">${advice}</p>@endfor
+</article>
+@endfor
+</div></section>
 <section aria-labelledby="here"><h2 id="here">This node, ${page.status().node().value()}</h2>
 <dl><dt>Term</dt><dd>${page.status().term()}</dd><dt>Log entries applied</dt><dd>${page.status().appliedIndex()} of ${page.status().lastIndex()}</dd>
 <dt>Audit entries</dt><dd>${page.status().auditSize()}</dd><dt>Heard the leader</dt><dd>${Words.duration(page.status().leaderSilence())} ago</dd>
-<dt>Feature level</dt><dd>${page.level()}</dd>
-@if(!page.own().disk().isEmpty())<dt>Disk</dt><dd>${page.own().disk()}</dd>@endif
-@if(!page.own().certificate().isEmpty())<dt>Certificate ends</dt><dd>${page.own().certificate()}</dd>@endif</dl></section>
+<dt>Feature level</dt><dd>${page.level()}</dd></dl></section>
 `)

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,6 +77,11 @@ public final class AgentPages implements AutoCloseable {
                 || own.keySet().stream().filter(key -> key.startsWith(region + "/")).count() < MOST_AGENTS) {
             own.put(whose(said), new Told(said, now));
         }
+    }
+
+    /** A watch over the same nodes, through the same connections; the caller closes it. */
+    NodeWatch nodes(Supplier<NodeWatch.Report> self) {
+        return new NodeWatch(others, http, self, clock);
     }
 
     private static String whose(JsonNode page) {

@@ -1,54 +1,134 @@
 package io.althing.console;
 
-import io.althing.page.Words;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Genesis;
+import io.althing.registry.RegionAgents;
+import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.rules.Regions;
 import io.althing.store.StoreStatus;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/**
- * The nodes, as this one sees them.
- *
- * @param own what this node's figures say of its disk and certificate
- */
-public record ClusterPage(PageLayout layout, String clusterId, StoreStatus status, List<Genesis.Member> members,
-        int level,
-        Own own) {
+/** The nodes and the regions' agents, as this node sees them. */
+public record ClusterPage(PageLayout layout, String clusterId, StoreStatus status, int level, List<Node> nodes,
+        List<Place> regions) {
+    private static final long USUAL_SILENCE_MILLIS = 5_000;
+
     public ClusterPage {
-        members = List.copyOf(members);
+        nodes = List.copyOf(nodes);
+        regions = List.copyOf(regions);
     }
 
-    /** A node's own needs, in words; empty where it keeps no such figure. */
-    public record Own(String disk, String certificate) {}
+    /**
+     * A member.
+     *
+     * @param part leader, voter or learner
+     * @param style "good", "bad" or "doubtful", for its {@code state}
+     * @param since when it answered last, or this node began to ask; empty while it answers
+     * @param note why it is in that state
+     * @param lag how far it is behind the node that is furthest; empty unless it answers, as are {@code disk} and {@code certificateEnds}
+     */
+    public record Node(Genesis.Member member, String part, String style, String state, Optional<Instant> since,
+            String note, String lag, String disk, Optional<Instant> certificateEnds) {}
 
-    ClusterPage with(MeterRegistry figures) {
-        return new ClusterPage(layout, clusterId, status, members, level, new Own(
-                figure(figures, "althing.disk.low").map(low -> low > 0 ? "nearly full" : "has room").orElse(""),
-                figure(figures, "althing.certificate.expiry")
-                        .map(second -> Words.time(Instant.ofEpochSecond(second.longValue())) + " UTC").orElse("")));
+    /**
+     * A region.
+     *
+     * @param standing why it is absent or on hold; empty if it takes part
+     * @param advice what a person should do
+     */
+    public record Place(String region, String standing, List<String> advice, List<Agent> agents) {
+        public Place {
+            advice = List.copyOf(advice);
+            agents = List.copyOf(agents);
+        }
     }
 
-    private static Optional<Double> figure(MeterRegistry figures, String name) {
-        return Optional.ofNullable(figures.find(name).gauge()).map(Gauge::value);
-    }
+    /**
+     * An agent.
+     *
+     * @param name with its role, where a region has several
+     * @param heard when it reported last
+     * @param trouble what it says is wrong; empty if nothing is
+     */
+    public record Agent(String name, boolean silent, Optional<Instant> heard, String trouble) {}
 
-    static ClusterPage of(RegistryState state, StoreStatus status, PageLayout layout) {
+    /** @param agents what the regions' agents said of late */
+    static ClusterPage of(RegistryState state, StoreStatus status, NodeWatch.Round round, List<JsonNode> agents,
+            PageLayout layout) {
         return new ClusterPage(layout, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), status,
-                state.all(Table.MEMBERS, ""), FeatureLevel.agreed(state), new Own("", ""));
+                FeatureLevel.agreed(state),
+                state.all(Table.MEMBERS, "").stream().map(member -> node(member, part(member, status), round)).toList(),
+                state.all(Table.REGIONS, "").stream().map(region -> place(state, region, agents)).toList());
     }
 
-    /** What a member does: leads, votes or learns. */
-    public String part(Genesis.Member member) {
+    private static String part(Genesis.Member member, StoreStatus status) {
         if (status.leader().filter(member.node()::equals).isPresent()) {
             return "leader";
         }
         return status.members().stream().filter(one -> one.node().equals(member.node())).findFirst()
                 .map(one -> one.voter() ? "voter" : "learner").orElse("not a member now");
+    }
+
+    private static Node node(Genesis.Member member, String part, NodeWatch.Round round) {
+        Optional<NodeWatch.Heard> heard = Optional.ofNullable(round.heard().get(member.node().value()));
+        if (heard.isPresent() && round.at().equals(Optional.of(heard.get().at()))) {
+            return answering(member, part, heard.get().report(), round);
+        }
+        List<URI> known = round.heard().values().stream().flatMap(other -> other.address().stream()).toList();
+        String faults = round.faults().entrySet().stream()
+                .filter(fault -> heard.flatMap(NodeWatch.Heard::address).equals(Optional.of(fault.getKey()))
+                        || !known.contains(fault.getKey()))
+                .map(fault -> fault.getKey() + ": " + fault.getValue()).sorted().collect(Collectors.joining("; "));
+        if (heard.isEmpty() && faults.isEmpty()) {
+            return new Node(member, part, "doubtful", "unknown", Optional.empty(),
+                    round.at().isEmpty() ? "this node is asking" : "its API is not among this node's api.peers", "", "",
+                    Optional.empty());
+        }
+        return new Node(member, part, "bad", "does not answer",
+                Optional.of(heard.map(NodeWatch.Heard::at).orElse(round.started())),
+                (heard.isEmpty() ? "or longer: this node started then. " : "") + faults, "", "", Optional.empty());
+    }
+
+    private static Node answering(Genesis.Member member, String part, NodeWatch.Report report, NodeWatch.Round round) {
+        long behind = round.heard().values().stream().mapToLong(other -> other.report().appliedIndex()).max().orElse(0)
+                - report.appliedIndex();
+        boolean partitioned = report.leaderSilenceMillis() > USUAL_SILENCE_MILLIS;
+        String state = report.fenced() ? "stopped itself" : partitioned ? "no quorum" : "up";
+        return new Node(member, part, state.equals("up") ? "good" : "bad", state,
+                round.at().filter(at -> partitioned && !report.fenced())
+                        .map(at -> at.minusMillis(report.leaderSilenceMillis())),
+                report.fenced() ? "its log says why" : "",
+                behind == 0 ? "none" : behind + (behind == 1 ? " log entry" : " log entries"), report.disk(),
+                Optional.of(report.certificateEnds()).filter(second -> second > 0).map(Instant::ofEpochSecond));
+    }
+
+    private static Place place(RegistryState state, RegionRecord region, List<JsonNode> agents) {
+        String name = region.region().value();
+        RegionAgents team = state.get(Table.AGENTS, name).orElseGet(() -> RegionAgents.none(region.region()));
+        Map<String, Agent> all = new TreeMap<>();
+        team.members().forEach(member -> all.put(member.report().name(),
+                new Agent(member.report().name() + " (" + team.role(member) + ")", true, Optional.of(member.at()),
+                        "")));
+        for (JsonNode page : agents.stream().filter(page -> page.path("region").asText().equals(name)).toList()) {
+            String agent = page.path("name").asText("agent");
+            all.put(agent, new Agent(Optional.ofNullable(all.get(agent)).map(Agent::name).orElse(agent), false,
+                    Optional.of(Instant.parse(page.path("at").asText())), Overview.health(page)));
+        }
+        return new Place(name,
+                region.paused()
+                        ? (region.absent() ? "absent" : "on hold") + region.why().map(": "::concat).orElse("")
+                        : "",
+                Stream.concat(Regions.advice(state, region).stream(), team.advice().stream()).toList(),
+                all.isEmpty() ? List.of(new Agent("agent", true, Optional.empty(), "")) : List.copyOf(all.values()));
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
@@ -11,6 +12,7 @@ import io.althing.history.History;
 import io.althing.history.LogEntry;
 import io.althing.history.Postmortem;
 import io.althing.history.RolloutRows;
+import io.althing.http.Answer;
 import io.althing.http.ApiContext;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
@@ -27,6 +29,9 @@ import io.althing.search.AuditSearch;
 import io.althing.search.StateSubjects;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
+import io.althing.store.StoreStatus;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
@@ -56,6 +61,7 @@ public final class ConsoleResource implements Resource {
     private final PolicyPages policies;
     private final LatestRequests requests;
     private final LateRates rates;
+    private final NodeWatch nodes;
     private final PastRollouts past = new PastRollouts();
     private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
 
@@ -74,6 +80,7 @@ public final class ConsoleResource implements Resource {
         this.policies = new PolicyPages(api.store(), log);
         this.requests = new LatestRequests(log, api.store());
         this.rates = new LateRates(history);
+        this.nodes = agents.nodes(() -> NodeWatch.Report.of(api.store().status(), api.meters())).start();
     }
 
     @Override
@@ -96,8 +103,9 @@ public final class ConsoleResource implements Resource {
         bindModels(routes);
         policies.bind(routes, pages);
         pages.page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
-                (state, layout) -> Optional.of(ClusterPage.of(state, api.store().status(), layout)),
-                page -> page.with(api.meters())));
+                (state, layout) -> Optional.of(layout), this::cluster));
+        routes.plain(HttpMethod.GET, NodeWatch.PATH, call -> Future.succeededFuture(
+                Answer.ok(call.wire().json(NodeWatch.Report.of(api.store().status(), api.meters())))));
         pages.page(routes, "/console/audit", this::audit);
         pages.page(routes, "/console/audit/:index", this::entry);
         pages.bind(routes);
@@ -138,6 +146,13 @@ public final class ConsoleResource implements Resource {
                         return page.withoutLog(String.valueOf(away.getMessage()));
                     }
                 });
+    }
+
+    private ClusterPage cluster(PageLayout layout) {
+        NodeWatch.Round round = nodes.seen();
+        List<JsonNode> said = agents.everywhere();
+        StoreStatus status = api.store().status();
+        return read(state -> ClusterPage.of(state, status, round, said, layout));
     }
 
     private RolloutPage told(RolloutPage page) {
@@ -257,5 +272,10 @@ public final class ConsoleResource implements Resource {
                     return new EntryPage(layout, line(EntryRecord.of(index, bytes)),
                             new String(bytes, StandardCharsets.UTF_8));
                 });
+    }
+
+    @Override
+    public void close() {
+        nodes.close();
     }
 }

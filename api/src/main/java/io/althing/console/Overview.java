@@ -123,7 +123,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Lane> lanes, Li
                 .collect(Collectors.joining(", "));
     }
 
-    private static String health(JsonNode agent) {
+    static String health(JsonNode agent) {
         JsonNode link = agent.path("link");
         List<String> troubles = new ArrayList<>();
         agent.path("troubles").forEach(trouble -> troubles.add(trouble.asText()));

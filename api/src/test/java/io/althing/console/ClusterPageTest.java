@@ -1,0 +1,80 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.http.Anonymous;
+import io.althing.http.Settings;
+import io.althing.page.Page;
+import io.althing.registry.Genesis;
+import io.althing.registry.NodeId;
+import io.althing.registry.Table;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import io.althing.store.ForwardingStore;
+import io.althing.store.StoreStatus;
+import io.althing.web.Peers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Cluster page of a node whose neighbour answers, and then is gone. */
+class ClusterPageTest extends OverviewSetUp {
+    private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
+
+    private final AtomicReference<Instant> now = new AtomicReference<>(NOON);
+
+    private ClusterPage page(StoreStatus status, NodeWatch.Round round, JsonNode... agents) {
+        return ClusterPage.of(town.state(), status, round, List.of(agents), layout);
+    }
+
+    @Test
+    void a_node_shows_its_lag_while_it_answers_and_then_since_when_it_does_not(@TempDir Path data) {
+        List<NodeId> members = town.state().all(Table.MEMBERS, "").stream().map(Genesis.Member::node).toList();
+        TestRegion other = TestRegion.closed(data, store -> new ForwardingStore(store) {
+            @Override
+            public StoreStatus status() {
+                StoreStatus s = super.status();
+                return new StoreStatus(members.get(1), s.leader(), false, 1, 40, 40, Duration.ZERO, s.auditSize(),
+                        s.chainDigest(), s.members(), s.levels(), false);
+            }
+        }, Settings.on("127.0.0.1", 0).with(Anonymous.EVERYTHING));
+        StoreStatus status = other.store().status();
+        var self = new NodeWatch.Report(members.getFirst().value(), 47, 0, false, "nearly full", 0);
+        try (var agents = new AgentPages(new Peers(List.of(other.base()), Optional.empty(), Optional.empty()),
+                now::get);
+                NodeWatch watch = agents.nodes(() -> self)) {
+            try (other) {
+                // on a busy machine the node may be late
+                NodeWatch.Round round = Stream.generate(() -> watch.ask().join()).limit(10)
+                        .filter(each -> each.faults().isEmpty()).findFirst().orElseThrow();
+                assertThat(page(status, round).nodes())
+                        .extracting(node -> node.state() + "/" + node.lag() + "/" + node.disk())
+                        .containsExactly("up/none/nearly full", "up/7 log entries/", "unknown//");
+            }
+            now.set(NOON.plusSeconds(300));
+
+            ClusterPage page = page(status, watch.ask().join());
+            assertThat(page.nodes()).extracting(ClusterPage.Node::state).containsExactly("up", "does not answer",
+                    "unknown");
+            assertThat(Page.of("console/cluster.jte", page))
+                    .contains("does not answer</span> since <time datetime=\"2026-01-01T12:00:00Z\"");
+        }
+    }
+
+    @Test
+    void a_region_whose_agent_is_silent_differs_from_one_whose_agent_reports(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data)) {
+            region.as(Town.agent(Town.EU)).put("/v1/regions/eu-west/agent", "{\"link\":{\"up\":true}}");
+
+            assertThat(region.as(Town.OPERATOR).get("/console/cluster").body()).containsSubsequence("<h3>ap-south",
+                    "not heard", "<h3>eu-west", ">up<", "last report", "<h3>us-east", "not heard");
+        }
+    }
+}
