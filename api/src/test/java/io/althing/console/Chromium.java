@@ -1,10 +1,12 @@
 package io.althing.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.page.Page;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -229,6 +231,19 @@ final class Chromium implements AutoCloseable {
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
         ask("Emulation.setEmulatedMedia", Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value",
                 dark ? "dark" : "light"))));
+    }
+
+    /** Nobody is kept out by colours, names or order: the rules of WCAG 2.2 AA that a program can check. */
+    void requireAccessible(String where) throws Exception {
+        value(Page.resource(Chromium.class, "/axe.min.js") + "; true");
+        for (boolean dark : new boolean[]{false, true}) {
+            window(1280, 900, dark);
+            JsonNode found = value(
+                    "axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa']}).then(r => r.violations.map("
+                            + "v => v.id + ': ' + v.nodes.map(n => n.html.slice(0, 120) + ' ' + n.failureSummary).join(' | ')))");
+            assertThat(found.isArray()).as("the rules were looked at").isTrue();
+            assertThat(found).as(where + (dark ? ", dark" : ", light")).isEmpty();
+        }
     }
 
     void picture(Path file) throws Exception {

@@ -2,12 +2,9 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.http.Settings;
-import io.althing.page.Page;
 import io.althing.registry.Command;
 import io.althing.registry.Proposal;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import io.althing.store.ForwardingStore;
@@ -15,7 +12,6 @@ import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreFailure;
 import io.althing.store.StoreStatus;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -94,31 +90,18 @@ class ConsoleTest {
         browser.open(region.base().resolve(path).toString());
     }
 
-    /** Nobody is kept out by colours, names or order: the rules of WCAG 2.2 AA that a program can check. */
-    private static void requireAccessible(String where) throws Exception {
-        browser.value(Page.resource(ConsoleTest.class, "/axe.min.js") + "; true");
-        for (boolean dark : new boolean[]{false, true}) {
-            browser.window(1280, 900, dark);
-            JsonNode found = browser.value(
-                    "axe.run({runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa']}).then(r => r.violations.map("
-                            + "v => v.id + ': ' + v.nodes.map(n => n.html.slice(0, 120) + ' ' + n.failureSummary).join(' | ')))");
-            assertThat(found.isArray()).as("the rules were looked at").isTrue();
-            assertThat(found).as(where + (dark ? ", dark" : ", light")).isEmpty();
-        }
-    }
-
     @Test
     void a_newcomer_rolls_out_a_version_sees_it_move_takes_it_back_and_verifies_the_log() throws Exception {
         open("/console/policies");
         browser.await("location.pathname === '/console/signin'");
-        requireAccessible("sign in");
+        browser.requireAccessible("sign in");
         browser.type("#token", "nobody's");
         browser.press("Sign in");
         browser.await("document.querySelector('#sign-in-fault').textContent.includes('no one here holds this token')");
         browser.type("#token", Town.OPERATOR.id());
         browser.press("Sign in");
         browser.await("location.pathname === '/console/policies' && document.readyState === 'complete'");
-        requireAccessible("policies");
+        browser.requireAccessible("policies");
 
         open("/");
         assertThat(browser.text()).contains("No model yet");
@@ -129,20 +112,20 @@ class ConsoleTest {
 
         Moves.agreeOnPoliciesThatAskForApproval(region);
         browser.follow("models");
-        requireAccessible("models");
+        browser.requireAccessible("models");
         browser.follow("digits");
-        requireAccessible("model");
+        browser.requireAccessible("model");
         browser.press("Roll out");
         browser.type("#ask-words", "it is better");
         browser.value("document.querySelector('#ask-ok').click()");
         browser.await("location.pathname.startsWith('/console/rollouts/')");
         browser.await("document.body.innerText.includes('it is better')");
-        requireAccessible("rollout");
+        browser.requireAccessible("rollout");
         String rollout = browser.value("location.pathname").asText();
 
         open("/");
         assertThat(browser.text()).contains("digits v1 waits for approval");
-        requireAccessible("overview");
+        browser.requireAccessible("overview");
         signIn(Town.APPROVER.id());
         open(rollout);
         browser.press("Approve");
@@ -166,25 +149,25 @@ class ConsoleTest {
         browser.value("[...document.querySelectorAll('a')].find(a => a.textContent === 'Postmortem').click()");
         browser.await("location.pathname.endsWith('/postmortem') && document.readyState === 'complete'");
         assertThat(browser.text()).contains("The rollout has not ended", "Decided by olga", "What is different in v2");
-        requireAccessible("postmortem");
+        browser.requireAccessible("postmortem");
         browser.window(390, 800, false);
         assertThat(browser.value("[...document.querySelectorAll('.wide')].map(t => t.scrollWidth - t.clientWidth)"))
                 .as("on a phone, no column is out of sight").isNotEmpty().allMatch(hidden -> hidden.asInt() == 0);
 
         browser.follow("Compare with the version before");
         assertThat(browser.text()).contains("digits v1 and v2", "quarantined");
-        requireAccessible("comparison");
+        browser.requireAccessible("comparison");
         browser.follow("v2");
-        requireAccessible("version");
+        browser.requireAccessible("version");
         browser.follow("policies");
         browser.follow("History");
-        requireAccessible("history of policies");
+        browser.requireAccessible("history of policies");
         browser.follow("Set 1");
-        requireAccessible("policy sets");
+        browser.requireAccessible("policy sets");
         browser.follow("policies");
         browser.follow("Edit");
         browser.await("document.querySelector('#findings li')");
-        requireAccessible("editor");
+        browser.requireAccessible("editor");
 
         browser.window(390, 800, false);
         browser.follow("rollouts");
@@ -193,64 +176,20 @@ class ConsoleTest {
         browser.await("location.search.includes('state=rolled+back') && document.readyState === 'complete'");
         assertThat(browser.text()).contains("digits v2").doesNotContain("digits v1");
         assertThat(browser.value("document.documentElement.scrollWidth").asInt()).as("on a phone").isLessThan(391);
-        requireAccessible("rollouts");
+        browser.requireAccessible("rollouts");
 
         open("/console/audit?model=digi");
         assertThat(browser.text()).contains("No entry matches. Each field takes a whole name");
         open("/console/audit?model=digits");
-        requireAccessible("audit");
+        browser.requireAccessible("audit");
         open("/console/audit/1");
         browser.press("Verify here");
         browser.await("document.querySelector('#verification .good, #verification .bad')");
         assertThat(browser.text()).contains("Verified: the entry is in the log, unchanged.");
-        requireAccessible("entry");
+        browser.requireAccessible("entry");
         open("/console/cluster");
-        requireAccessible("cluster");
+        browser.requireAccessible("cluster");
         assertThat(browser.faults()).filteredOn(fault -> !fault.contains("401") && !fault.contains("409")).isEmpty();
-    }
-
-    @Test
-    void an_operator_creates_a_model_and_registers_a_file_whose_inputs_and_outputs_the_browser_reads(@TempDir Path data)
-            throws Exception {
-        Path model = Path.of("../region-agent/src/test/resources/graphs/echo.onnx");
-        try (TestRegion other = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0))) {
-            signIn(other, Town.OPERATOR.id());
-            browser.follow("Create one");
-            browser.type("[name=model]", "no name");
-            browser.press("Create");
-            browser.await("document.body.innerText.includes('is not a model name')");
-            requireAccessible("new model");
-            browser.type("[name=model]", "echo");
-            browser.press("Create");
-            browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
-
-            browser.follow("New version");
-            browser.choose("[name=files]", Files.writeString(data.resolve("notes.onnx"), "no model"));
-            browser.await("document.body.innerText.includes('notes.onnx is not an ONNX model')");
-            requireAccessible("new version");
-            browser.choose("[name=files]", model);
-            browser.await("document.body.innerText.includes('Read from echo.onnx')");
-            browser.type("[name=version]", "v1");
-            browser.type("[name=metrics]", "accuracy = 0.9");
-            browser.press("Register");
-            browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
-            browser.follow("v1");
-            assertThat(browser.text()).contains("by olga", "accuracy\t0.9", "input x\tBYTES [-1]",
-                    Sha256.of(Files.readAllBytes(model)).value());
-            browser.open("about:blank");
-            browser.faults().clear();
-        }
-    }
-
-    @Test
-    void the_browser_computes_the_digest_of_a_file_of_any_length() throws Exception {
-        open("/console/signin");
-        for (int length : new int[]{0, 55, 56, 64, (4 << 20) + 63}) {
-            assertThat(browser.value("import('" + Assets.address("files.js") + "').then(program => program.sha256("
-                    + "new Blob(['é'.repeat(" + length / 2 + "), 'x'.repeat(" + length % 2 + ")]), () => {}))")
-                    .asText())
-                    .isEqualTo(Sha256.of("é".repeat(length / 2) + "x".repeat(length % 2)).value());
-        }
     }
 
     @Test

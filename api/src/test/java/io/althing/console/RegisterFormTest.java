@@ -1,0 +1,58 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.http.Settings;
+import io.althing.registry.Sha256;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The forms for a model and a version, in a real browser. */
+class RegisterFormTest {
+    @Test
+    void an_operator_creates_a_model_and_registers_a_file_whose_inputs_and_outputs_the_browser_reads(@TempDir Path data,
+            @TempDir Path profile) throws Exception {
+        Path model = Path.of("../region-agent/src/test/resources/graphs/echo.onnx");
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            browser.open(region.base().resolve("/console/signin#" + Town.OPERATOR.id()).toString());
+            browser.await("location.pathname === '/' && document.readyState === 'complete'");
+            browser.follow("Create one");
+            browser.type("[name=model]", "no name");
+            browser.press("Create");
+            browser.await("document.body.innerText.includes('is not a model name')");
+            browser.requireAccessible("new model");
+            browser.type("[name=model]", "echo");
+            browser.press("Create");
+            browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
+
+            browser.follow("New version");
+            browser.choose("[name=files]", Files.writeString(data.resolve("notes.onnx"), "no model"));
+            browser.await("document.body.innerText.includes('notes.onnx is not an ONNX model')");
+            browser.requireAccessible("new version");
+            browser.choose("[name=files]", model);
+            browser.await("document.body.innerText.includes('Read from echo.onnx')");
+            browser.type("[name=version]", "v1");
+            browser.type("[name=metrics]", "accuracy = 0.9");
+            browser.press("Register");
+            browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
+            browser.follow("v1");
+            assertThat(browser.text()).contains("by olga", "accuracy\t0.9", "input x\tBYTES [-1]",
+                    Sha256.of(Files.readAllBytes(model)).value());
+            requireDigestsOfAnyLength(browser);
+        }
+    }
+
+    private static void requireDigestsOfAnyLength(Chromium browser) throws Exception {
+        for (int length : new int[]{0, 55, 56, 64, (4 << 20) + 63}) {
+            assertThat(browser.value("import('" + Assets.address("files.js") + "').then(program => program.sha256("
+                    + "new Blob(['é'.repeat(" + length / 2 + "), 'x'.repeat(" + length % 2 + ")]), () => {}))")
+                    .asText())
+                    .isEqualTo(Sha256.of("é".repeat(length / 2) + "x".repeat(length % 2)).value());
+        }
+    }
+}
