@@ -15,7 +15,7 @@ $unsafe{Page.style()}</head>
 @endif
 @if(!page.evidence().isEmpty())
 <section><h2>Evidence against v3</h2>
-<p>It grows only if v3 does real harm (natural logarithm). At most one harmless rollout in a hundred ever reaches the limit.</p>
+<p>It grows only if v3 does real harm. At most one harmless rollout in a hundred ever reaches the limit.</p>
 $unsafe{page.evidence()}
 </section>
 @endif

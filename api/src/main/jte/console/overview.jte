@@ -7,6 +7,15 @@
 <section class="needs" aria-labelledby="needs"><h2 id="needs">Needs a person</h2>
 <ul>@for(var need : page.needs())<li><a href="${need.link()}">${need.words()}</a></li>@endfor</ul></section>
 @endif
+@if(!page.freezes().isEmpty())
+<section aria-labelledby="freezes"><h2 id="freezes">Freezes</h2>
+@for(var freeze : page.freezes())
+<p>Rollouts of ${freeze.scope()} are frozen until @template.console.time(at = freeze.until()), by ${freeze.by()}: ${freeze.reason()}</p>
+<div class="actions"><button type="button" data-post="/v1/freezes/${freeze.id().value()}/lift" data-field="reason" data-body="{}" data-what="Rollouts of ${freeze.scope()} go on, unless another freeze holds them." disabled="${!page.layout().lifts(freeze)}">Lift the freeze</button></div>
+@if(!page.layout().lifts(freeze))<p class="note">Lifting it needs the role operator for all its models and regions.</p>@endif
+@endfor
+</section>
+@endif
 <section aria-labelledby="lanes"><h2 id="lanes">Regions</h2>
 @if(!page.models())
 <p class="empty">No model yet. <a href="/console/new-model">Create one</a>, or run <code>althing model create NAME</code></p>

@@ -13,7 +13,7 @@
 <a href="/console/policies/compare?a=0&amp;b=${rollout.policySet()}">Policy set ${rollout.policySet()}</a> <a href="/console/audit?rollout=${rollout.id().value()}">Its audit entries</a></p>
 <div class="actions">
 @for(var action : page.actions())
-<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-seen="${page.seen(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
+<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
 <button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(rollout.version())}" data-what="${page.recall().words(rollout.version())}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
 </div>
@@ -37,7 +37,7 @@
 <tr><td>${metric.name()}@if(!metric.decides()) <small>shown only</small>@endif</td><td class="number">${metric.canary().rate()} <div><small>of ${metric.canary().all()}</small></div></td><td class="number">${metric.stable().rate()} <div><small>of ${metric.stable().all()}</small></div></td><td class="number">${metric.difference()} <div><small>${metric.range()}</small></div></td></tr>
 @endfor
 </tbody></table></div>
-@if(!figures.chart().isEmpty())<figure>$unsafe{figures.chart()}<figcaption>Evidence of harm at each check (powers of ten)</figcaption></figure>@endif
+@if(!figures.chart().isEmpty())<figure>$unsafe{figures.chart()}<figcaption>Evidence of harm at each check: how rarely a harmless version would show as much</figcaption></figure>@endif
 </article>
 @endfor
 </div></section>

@@ -17,8 +17,6 @@ import java.util.stream.StreamSupport;
  * @param chart the evidence of harm check by check beside its bound, as SVG
  */
 public record Figures(String region, String verdict, String reason, List<Metric> metrics, String chart) {
-    private static final double NATS_TO_DECADES = 1 / Math.log(10);
-
     public Figures {
         metrics = List.copyOf(metrics);
     }
@@ -61,7 +59,9 @@ public record Figures(String region, String verdict, String reason, List<Metric>
         List<Metric> metrics = new ArrayList<>();
         analysis.path("metrics").forEach(metric -> metrics.add(new Metric(metric.path("name").asText(),
                 Arm.of(metric, "canary"), Arm.of(metric, "stable"),
-                difference(metric, false), difference(metric, true),
+                difference(metric, false),
+                difference(metric, true)
+                        + (metric.path("difference").path("tooFewUsers").asBoolean() ? ", too few users to tell" : ""),
                 !metric.path("mode").asText().equals("dry-run"))));
         return new Figures(region, analysis.path("verdict").asText().replace('-', ' '),
                 analysis.path("reason").asText(), metrics, chart(analysis.path("path")));
@@ -80,9 +80,9 @@ public record Figures(String region, String verdict, String reason, List<Metric>
             case "rate" -> {
                 double percent = less ? -100 : 100;
                 yield range
-                        ? String.format(Locale.ROOT, "%+.1f to %+.1f", Math.max(-100, percent * low),
-                                Math.min(100, percent * high))
-                        : String.format(Locale.ROOT, "%+.2f points", percent * estimate);
+                        ? String.format(Locale.ROOT, "%+.1f to %+.1f", percent * Math.clamp(low, -1, 1),
+                                percent * Math.clamp(high, -1, 1))
+                        : String.format(Locale.ROOT, "%+.2f points", percent * Math.clamp(estimate, -1, 1));
             }
             case "quantile" -> range
                     ? String.format(Locale.ROOT, "%.2f to %.2f", low, high)
@@ -96,17 +96,17 @@ public record Figures(String region, String verdict, String reason, List<Metric>
     private static String chart(JsonNode path) {
         List<double[]> points = new ArrayList<>();
         path.forEach(point -> points.add(new double[]{point.path("check").asDouble(),
-                Math.max(-1, point.path("logRollback").asDouble() * NATS_TO_DECADES),
-                point.path("bound").asDouble() * NATS_TO_DECADES}));
+                point.path("logRollback").asDouble(),
+                point.path("bound").asDouble()}));
         if (points.size() < 2) {
             return "";
         }
         double bound = points.getLast()[2];
         double most = points.stream().mapToDouble(point -> point[1]).max().orElse(0);
-        var axes = new Axes(new Axes.Box(46, 12, 330, 110), points.getFirst()[0], points.getLast()[0], -1,
+        var axes = new Axes(new Axes.Box(76, 12, 300, 110), points.getFirst()[0], points.getLast()[0], -1,
                 Math.max(bound, most) * 1.15);
         var svg = new Svg(390, 150);
-        axes.draw(svg, "", "");
+        axes.drawEvidence(svg);
         svg.line(axes.at(axes.fromX(), bound), axes.at(axes.toX(), bound), "bound");
         svg.path(points.stream().map(point -> axes.at(point[0], point[1])).toList(), "currentColor");
         return svg.toString();

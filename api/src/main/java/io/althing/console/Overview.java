@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
+import io.althing.registry.Freeze;
 import io.althing.registry.Leftover;
 import io.althing.registry.Model;
 import io.althing.registry.ModelVersion;
@@ -33,10 +34,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first page: what needs a person, what each region serves, and what is under way. */
-public record Overview(PageLayout layout, List<Need> needs, List<Lane> lanes, List<Journey> rollouts, boolean models,
+public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes, List<Lane> lanes,
+        List<Journey> rollouts, boolean models,
         List<StoryLine> latest) {
     public Overview {
         needs = List.copyOf(needs);
+        freezes = List.copyOf(freezes);
         lanes = List.copyOf(lanes);
         rollouts = List.copyOf(rollouts);
         latest = List.copyOf(latest);
@@ -97,11 +100,12 @@ public record Overview(PageLayout layout, List<Need> needs, List<Lane> lanes, Li
         state.all(Table.AGENTS, "")
                 .forEach(agents -> agents.advice().forEach(advice -> needs.add(new Need(advice, "/console/cluster"))));
         PoliciesPage.troubles(state).forEach(words -> needs.add(new Need(words, "/console/policies")));
-        return new Overview(layout, needs.stream().distinct().toList(), lanes, journeys, !models.isEmpty(), List.of());
+        return new Overview(layout, needs.stream().distinct().toList(), Freeze.active(state, now.time()), lanes,
+                journeys, !models.isEmpty(), List.of());
     }
 
     Overview with(List<JsonNode> agents, List<StoryLine> happened) {
-        return new Overview(layout, needs, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
+        return new Overview(layout, needs, freezes, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
                 Stream.of(lane.health(), health(agents, lane.region())).filter(words -> !words.isEmpty())
                         .collect(Collectors.joining("; ")),
                 lane.agents(), lane.serving())).toList(),

@@ -2,6 +2,7 @@ package io.althing.console;
 
 import io.althing.page.Words;
 import io.althing.registry.Actor;
+import io.althing.registry.Freeze;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.Rollout;
@@ -53,6 +54,13 @@ public record PageLayout(String title, String section, Region region, Actor acto
     /** Whether the reader may move the rollout. */
     boolean operates(Rollout rollout) {
         return has(Actor.Role.OPERATOR) && reaches(rollout);
+    }
+
+    /** Whether the reader may lift the freeze. */
+    public boolean lifts(Freeze freeze) {
+        return has(Actor.Role.OPERATOR)
+                && actor.limits().stream()
+                        .allMatch(limits -> limits.contain(new Actor.Limits(freeze.models(), freeze.regions())));
     }
 
     /** Whether the reader may reject the rollout. */

@@ -5,6 +5,7 @@ import io.althing.history.LogEntry;
 import io.althing.page.Words;
 import io.althing.registry.Actor;
 import io.althing.registry.Clock;
+import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
@@ -13,6 +14,7 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
+import io.althing.registry.rules.Questions;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,12 +29,16 @@ import java.util.stream.Stream;
  * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
  * @param ballots its rollback votes, the newest first
  * @param approvers the roles whose approval it waits for
+ * @param waivable the regions that a person can let go on without a result of their analysis
  */
 public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boolean approvable,
-        List<Actor.Role> approvers, Promotion promotion,
+        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Shares> shares, List<StoryLine> story) {
+    private static final String WITHOUT_EVIDENCE = "{\"withoutEvidence\":true}";
+
     public RolloutPage {
+        waivable = List.copyOf(waivable);
         approvers = List.copyOf(approvers);
         figures = List.copyOf(figures);
         ballots = List.copyOf(ballots);
@@ -71,8 +77,10 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
                     promotion.actions(path + "promote", operates),
                     List.of(new Action("Abort", path + "abort", operates, "reason", "{}", "stop")))
                     .flatMap(List::stream).toList();
-            case PAUSED -> List.of(new Action("Resume", path + "resume", operates, "reason", "{}", "go"),
-                    new Action("Abort", path + "abort", operates, "reason", "{}", "stop"));
+            case PAUSED -> Stream.of(new Action("Resume", path + "resume", operates, "reason", "{}", "go"),
+                    new Action("Resume without evidence", path + "resume", operates, "reason", WITHOUT_EVIDENCE, ""),
+                    new Action("Abort", path + "abort", operates, "reason", "{}", "stop"))
+                    .filter(action -> !waivable.isEmpty() || !action.body().equals(WITHOUT_EVIDENCE)).toList();
             case ROLLING_BACK ->
                 List.of(new Action("End the watch", path + "abort", operates, "reason",
                         "{}", ""));
@@ -98,6 +106,18 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
             notes.add("A rollback needs the role operator for " + rollout.model() + " in at least one region.");
         }
         return notes;
+    }
+
+    /** What the dialog says before the action is sent; empty if its name says enough. */
+    public String effect(Action action) {
+        String regions = waivable.stream().map(Region::value).collect(Collectors.joining(", "));
+        if (waivable.isEmpty() || !action.path().endsWith("/resume")) {
+            return "";
+        }
+        return action.body().equals(WITHOUT_EVIDENCE)
+                ? "All users in " + regions + " may get " + journey.rollout().version()
+                        + " without a result of the analysis. Proven harm still rolls it back."
+                : "The analysis in " + regions + " goes on measuring.";
     }
 
     /** The revision on the page, for what a person decides by what it shows; empty for what stops the rollout whatever it does by now. */
@@ -128,7 +148,8 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
                                 rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
                                 .noneMatch(layout.actor().people()::contains),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
-                Promotion.of(state, rollout, now.time()), List.of(), ballots(state, rollout, List.of()),
+                Promotion.of(state, rollout, now.time()), Questions.waivable(state, rollout, now.time()), List.of(),
+                ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), List.of(), List.of()));
     }
 
@@ -140,7 +161,8 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
     }
 
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
-        return new RolloutPage(layout, recall, journey, approvable, approvers, promotion, live, votes, difference,
+        return new RolloutPage(layout, recall, journey, approvable, approvers, promotion, waivable, live, votes,
+                difference,
                 traffic, happened);
     }
 }

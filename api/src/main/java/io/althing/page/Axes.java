@@ -36,11 +36,26 @@ public record Axes(Box box, double fromX, double toX, double fromY, double toY) 
 
     /** Draws the grid; {@code unitX} and {@code unitY} follow the numbers. */
     public void draw(Svg svg, String unitX, String unitY) {
-        for (double y : ticks(fromY, toY)) {
-            svg.line(at(fromX, y), at(toX, y), "grid");
-            Point left = at(fromX, y);
-            svg.text(new Point(left.x() - 6, left.y() + 4), "tick end", number(y) + unitY);
+        ticks(fromY, toY).forEach(y -> level(svg, y, number(y) + unitY));
+        drawX(svg, unitX);
+    }
+
+    /** Draws the grid for evidence: y is in nats, and its lines are labelled "1 in 10", "1 in 100" and so on. */
+    public void drawEvidence(Svg svg) {
+        int decades = (int) (toY / Math.log(10));
+        for (int power = 0; power <= decades; power += Math.max(1, Math.ceilDiv(decades, TICKS))) {
+            level(svg, power * Math.log(10), "1 in " + (power < 5 ? "1" + "0".repeat(power) : "1e" + power));
         }
+        drawX(svg, "");
+    }
+
+    private void level(Svg svg, double y, String label) {
+        svg.line(at(fromX, y), at(toX, y), "grid");
+        Point left = at(fromX, y);
+        svg.text(new Point(left.x() - 6, left.y() + 4), "tick end", label);
+    }
+
+    private void drawX(Svg svg, String unitX) {
         for (double x : ticks(fromX, toX)) {
             Point bottom = at(x, fromY);
             svg.text(new Point(bottom.x(), bottom.y() + 16), "tick middle", number(x) + unitX);

@@ -13,6 +13,7 @@ import io.althing.registry.Event;
 import io.althing.registry.Freeze;
 import io.althing.registry.FreezeId;
 import io.althing.registry.FreezeRollouts;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.UnfreezeRollouts;
 import io.althing.registry.rules.StepGates;
@@ -37,16 +38,26 @@ final class FreezeResource implements Resource {
     @Override
     public void bind(Routes routes) {
         routes.operation("listFreezes",
-                call -> call.read(state -> Freeze.active(state, StepGates.clock(state, Instant.now()).time()))
-                        .map(read -> call.fresh(read,
-                                Answer.ok(Pages.whole(read.value().stream().sorted(Comparator.comparing(Freeze::since))
-                                        .map(call.wire()::json).toList())))));
+                call -> call.read(FreezeResource::active).map(read -> call.fresh(read, list(call, read.value()))));
         routes.operation("freezeRollouts", this::freeze);
-        routes.operation("unfreezeRollouts", call -> call
-                .propose(call.command(UnfreezeRollouts.class,
-                        Map.of("freeze", call.path("freeze", FreezeId::new).value()),
-                        Map.of("models", ALL, "reason", Json.string(""))))
-                .map(receipt -> Call.written(receipt, TagResource.gone())));
+        routes.operation("unfreezeRollouts", FreezeResource::unfreeze);
+    }
+
+    private static List<Freeze> active(RegistryState state) {
+        return Freeze.active(state, StepGates.clock(state, Instant.now()).time());
+    }
+
+    private static Answer list(Call call, List<Freeze> freezes) {
+        return Answer.ok(Pages.whole(
+                freezes.stream().sorted(Comparator.comparing(Freeze::since)).map(call.wire()::json).toList()));
+    }
+
+    private static Future<Answer> unfreeze(Call call) {
+        UnfreezeRollouts command = call.command(UnfreezeRollouts.class,
+                Map.of("freeze", call.path("freeze", FreezeId::new).value()),
+                Map.of("models", ALL, "reason", Json.string("")));
+        return call.propose(command).compose(receipt -> call.readBack(receipt, FreezeResource::active)
+                .map(read -> Call.written(receipt, list(call, read.value()))));
     }
 
     private Future<Answer> freeze(Call call) {

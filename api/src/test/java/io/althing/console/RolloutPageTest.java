@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.Finding;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -45,6 +46,20 @@ class RolloutPageTest {
     void where_approvers_may_approve_they_have_the_button_and_operators_do_not() {
         assertThat(buttons(Actor.Role.APPROVER, Town.APPROVER)).containsExactly("Approve", "Reject");
         assertThat(buttons(Actor.Role.APPROVER, Town.OPERATOR)).containsExactly("Abort");
+    }
+
+    @Test
+    void only_an_inconclusive_rollout_can_be_resumed_without_evidence() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, "lunch"));
+        assertThat(buttons(town, id, Town.OPERATOR)).containsExactly("Resume", "Abort");
+
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        town.does(Town.agent(Town.AP),
+                new Command.ReportFinding(id, Town.AP, Finding.INCONCLUSIVE, "few users", Town.signed(Town.AP)));
+        assertThat(buttons(town, id, Town.OPERATOR)).containsExactly("Resume", "Resume without evidence", "Abort");
     }
 
     @Test

@@ -175,7 +175,8 @@ class EveryOperationTest {
         Reply frozen = ok(olga().post("/v1/freezes",
                 "{\"until\": \"" + Instant.now().plus(Duration.ofDays(3)) + "\", \"reason\": \"weekend\"}"), 201);
         assertThat(ok(olga().get("/v1/freezes"), 200).json().getJsonArray("items")).hasSize(1);
-        ok(olga().post("/v1/freezes/" + frozen.json().getString("id") + "/lift", "{}"), 204);
+        assertThat(ok(olga().post("/v1/freezes/" + frozen.json().getString("id") + "/lift", "{}"), 200).json()
+                .getJsonArray("items")).isEmpty();
         Reply paused = ok(olga().post("/v1/rollouts/" + id + "/pause", "{\"reason\": \"lunch\"}"), 200);
         Reply resumed = ok(olga().with("If-Match", paused.etag()).post("/v1/rollouts/" + id + "/resume", "{}"), 200);
         ok(olga().with("If-Match", resumed.etag()).post("/v1/rollouts/" + id + "/promote", "{}"), 200);

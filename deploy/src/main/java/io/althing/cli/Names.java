@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import io.althing.registry.AliasName;
+import io.althing.registry.FreezeId;
 import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -25,6 +26,7 @@ final class Names {
         name(line, AliasName.class, AliasName::new);
         name(line, Region.class, Region::new);
         name(line, RolloutId.class, RolloutId::new);
+        name(line, FreezeId.class, FreezeId::new);
         name(line, RollbackVoteId.class, RollbackVoteId::new);
         name(line, NodeId.class, NodeId::new);
     }

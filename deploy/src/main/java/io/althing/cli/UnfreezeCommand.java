@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
-import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.FreezeId;
@@ -48,17 +47,10 @@ final class UnfreezeCommand implements Callable<Integer> {
         }
         ObjectNode body = JsonNodes.object().put("reason", reason);
         names.forEach(body.withArray("models")::add);
-        client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
-                .withKey(UUID.randomUUID().toString()));
+        JsonNode left = client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
+                .withKey(UUID.randomUUID().toString())).json();
         String lifted = "freeze " + id.get() + " is lifted"
                 + (names.isEmpty() ? "" : " for " + String.join(", ", names));
-        JsonNode left;
-        try {
-            left = remaining(client);
-        } catch (UserError e) {
-            throw new UserError(ExitCode.OUTCOME_UNKNOWN,
-                    lifted + ", but the freezes that remain cannot be read: " + e.text(), e);
-        }
         return cluster.print(left, (json, out) -> {
             out.println(lifted + (json.path("items").isEmpty() ? "; no freeze remains" : ". These remain:"));
             FreezeCommand.print(json, out);

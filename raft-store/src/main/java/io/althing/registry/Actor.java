@@ -32,14 +32,25 @@ public record Actor(String id, Kind kind, Optional<Region> region, List<Role> ro
 
         /** Whether the roles hold for the model. */
         public boolean include(ModelName model) {
-            return models.isEmpty() || models.stream().anyMatch(name -> name.endsWith("*")
-                    ? model.value().startsWith(name.substring(0, name.length() - 1))
-                    : model.value().equals(name));
+            return models.isEmpty() || names(model.value());
+        }
+
+        /** @param model a name, which may end with {@code *} itself */
+        private boolean names(String model) {
+            return models.stream().anyMatch(name -> name.endsWith("*")
+                    ? model.startsWith(name.substring(0, name.length() - 1))
+                    : model.equals(name));
         }
 
         /** Whether they hold in each of the regions. */
         public boolean include(List<Region> wanted) {
             return regions.isEmpty() || regions.containsAll(wanted);
+        }
+
+        /** Whether they hold wherever the others do. */
+        public boolean contain(Limits others) {
+            return (regions.isEmpty() || (!others.regions.isEmpty() && include(others.regions)))
+                    && (models.isEmpty() || (!others.models.isEmpty() && others.models.stream().allMatch(this::names)));
         }
 
         /** For messages: "digits, fraud-* in eu-west". */

@@ -91,7 +91,8 @@ public final class StatusPage {
             arm(its.putObject("canary"), metric.counts().canary());
             arm(its.putObject("stable"), metric.counts().stable());
             metric.effect().ifPresent(effect -> its.putObject("difference").put("estimate", effect.estimateValue())
-                    .put("low", effect.lowValue()).put("high", effect.highValue()));
+                    .put("low", effect.lowValue()).put("high", effect.highValue())
+                    .put("tooFewUsers", Signals.unsettled(metric)));
         }
         outlook(node, analysis.outlook());
     }

@@ -62,7 +62,7 @@ public record LogWealth(long nanoNats) implements Comparable<LogWealth> {
 
     /** For people, the N of "1 in N": so rarely would chance alone give this much evidence. */
     public String oneIn() {
-        double e = Math.exp(toDouble());
+        double e = Math.max(1, Math.exp(toDouble()));
         if (e >= 1e9) {
             return "a billion";
         }

@@ -116,16 +116,10 @@ final class Freezes {
     /** Whether the whole freeze lies within the limits: nobody lifts somebody else's wider freeze for their own models. */
     static boolean within(RegistryState state, Actor.Limits limits, Command.OfFreezes command) {
         return switch (command) {
-            case FreezeRollouts c -> within(limits, c.models(), c.regions());
+            case FreezeRollouts c -> limits.contain(new Actor.Limits(c.models(), c.regions()));
             case UnfreezeRollouts c -> state.get(Table.FREEZES, c.freeze().value())
-                    .map(freeze -> within(limits, freeze.models(), freeze.regions())).orElse(true);
+                    .map(freeze -> limits.contain(new Actor.Limits(freeze.models(), freeze.regions()))).orElse(true);
         };
-    }
-
-    private static boolean within(Actor.Limits limits, List<String> models, List<Region> regions) {
-        return (limits.regions().isEmpty() || (!regions.isEmpty() && limits.include(regions)))
-                && (limits.models().isEmpty()
-                        || (!models.isEmpty() && models.stream().allMatch(name -> among(name, limits.models()))));
     }
 
     /** Rows of freezes that have ended go with the next one. */

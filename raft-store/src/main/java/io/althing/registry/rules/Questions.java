@@ -3,6 +3,7 @@ package io.althing.registry.rules;
 import io.althing.registry.Applied;
 import io.althing.registry.Event;
 import io.althing.registry.Question;
+import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -13,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A person's answers to an analysis that ran out of time: it goes on measuring, or the region goes on without evidence. */
-final class Questions {
+public final class Questions {
     private Questions() {}
 
     /** Whether the region has been told to go on measuring, and its time for that is not over. It does not end in a freeze. */
@@ -33,11 +34,10 @@ final class Questions {
     }
 
     /** The regions that wait for an answer, or have time left from an earlier one. */
-    private static Stream<RolloutSteps.Place> undecided(DecisionContext context, Rollout rollout) {
-        RegistryState state = context.state();
+    private static Stream<RolloutSteps.Place> undecided(RegistryState state, Rollout rollout, Instant at) {
         return Rollbacks.parts(state, rollout).stream()
                 .map(part -> new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)))
-                .filter(place -> asks(state, place.part()) || measuring(state, place, context.at().time()));
+                .filter(place -> asks(state, place.part()) || measuring(state, place, at));
     }
 
     private static boolean asks(RegistryState state, RegionRollout part) {
@@ -46,16 +46,22 @@ final class Questions {
 
     /** Each of them gets its policy's {@code maxDuration} again. */
     static List<Event> measureOn(DecisionContext context, Rollout rollout) {
-        return undecided(context, rollout).<Event>map(place -> new Event.AnalysisExtended(rollout.id(),
-                place.part().region(), context.agreed() + place.policy().analysis().maxDurationMillis())).toList();
+        return undecided(context.state(), rollout, context.at().time())
+                .<Event>map(place -> new Event.AnalysisExtended(rollout.id(),
+                        place.part().region(), context.agreed() + place.policy().analysis().maxDurationMillis()))
+                .toList();
     }
 
-    /** An answer to one region's question is not meant for another region that is still measuring. */
+    /** The regions that would go on without evidence. An answer to one region's question is not meant for another that is still measuring. */
+    public static List<Region> waivable(RegistryState state, Rollout rollout, Instant at) {
+        List<RegionRollout> parts = undecided(state, rollout, at).map(RolloutSteps.Place::part).toList();
+        List<RegionRollout> asking = parts.stream().filter(part -> asks(state, part)).toList();
+        return (asking.isEmpty() ? parts : asking).stream().map(RegionRollout::region).toList();
+    }
+
     static List<Event> waive(DecisionContext context, Rollout rollout) {
-        List<RegionRollout> parts = undecided(context, rollout).map(RolloutSteps.Place::part).toList();
-        List<RegionRollout> asking = parts.stream().filter(part -> asks(context.state(), part)).toList();
-        return (asking.isEmpty() ? parts : asking).stream()
-                .<Event>map(part -> new Event.EvidenceWaived(rollout.id(), part.region())).toList();
+        return waivable(context.state(), rollout, context.at().time()).stream()
+                .<Event>map(region -> new Event.EvidenceWaived(rollout.id(), region)).toList();
     }
 
     static void extended(Draft draft, Event.AnalysisExtended event) {
