@@ -6,7 +6,6 @@ import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
-import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
 import io.althing.client.TextTable;
@@ -50,8 +49,7 @@ final class AliasCommands {
         ApiClient client = cluster.client("operator");
         ApiResponse now = client.send(ApiRequest.get(path(model, alias)));
         if (now.status() == NOT_FOUND) {
-            throw new UserError(ExitCode.REFUSED,
-                    model + " has no alias " + alias + "; `althing alias list " + model + "` shows all");
+            throw UserError.notFound(model + " has no alias " + alias + "; `althing alias list " + model + "` shows all");
         }
         client.need(ApiRequest.delete(path(model, alias)).ifMatch(now.orThrow().json().path("revision").asLong())
                 .withKey(UUID.randomUUID().toString()));

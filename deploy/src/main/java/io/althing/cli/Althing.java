@@ -25,7 +25,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code althing} command. */
@@ -34,11 +36,14 @@ import picocli.CommandLine.UnmatchedArgumentException;
         "2:the command line or a file it names is wrong; nothing was asked",
         "3:no region answered, or none has a quorum; nothing was changed",
         "4:the change may have been made, or the output could not be written: look before you try again",
-        "5:what was verified is whole, but nothing outside vouches for it"})
+        "5:what was verified is whole, but nothing outside vouches for it",
+        "6:with --detailed-exit-codes: it exists already", "7:with --detailed-exit-codes: it was not found",
+        "8:with --detailed-exit-codes: not now; the same command may succeed later"})
 public final class Althing {
     /** S_IFMT and S_IFIFO of stat(2). */
     private static final int FILE_TYPE = 0xf000;
     private static final int PIPE = 0x1000;
+    private static final String DETAILED = "--detailed-exit-codes";
 
     private static final List<Class<?>> OWN = List.of(StatusCommand.class, ModelCommands.class, VersionCommands.class,
             ArtifactCommands.class, AliasCommands.class,
@@ -50,6 +55,10 @@ public final class Althing {
             AgentCommand.class,
             UpCommand.class, DemoCommand.class, ContextCommands.class, CompletionCommand.class, TrainCommand.class,
             HelpCommand.class);
+
+    @Option(names = DETAILED, scope = ScopeType.INHERIT, description = "end with 6 (exists), 7 (not found) or 8 (not now) in place of 1 (or ALTHING_DETAILED_EXIT_CODES=1)")
+    @SuppressWarnings("UnusedVariable") // read from the result of the parsing
+    private boolean detailed;
 
     /** Runs the command and ends the process with one of {@link ExitCode} or {@link ProcessExit}. */
     public static void main(String... args) {
@@ -172,7 +181,7 @@ public final class Althing {
                         + String.join(" ", unknown.getUnmatched()) + "'"
                 : String.valueOf(e.getMessage()).replace("option option", "option");
         if (ProgramErrors.wanted(args)) {
-            ProgramErrors.print(err, UserError.usage(what));
+            ProgramErrors.print(err, UserError.usage(what), ExitCode.USAGE);
             return ExitCode.USAGE;
         }
         err.println("althing: " + what);
@@ -193,8 +202,9 @@ public final class Althing {
             UserError error = e instanceof UserError known
                     ? known
                     : new UserError(line.getCommandSpec().exitCodeOnExecutionException(), unexpected(e), e);
+            int exit = detailed(parsed) ? error.detailedExitCode() : error.exitCode();
             if (ProgramErrors.wanted(parsed.originalArgs().toArray(String[]::new))) {
-                ProgramErrors.print(line.getErr(), error);
+                ProgramErrors.print(line.getErr(), error, exit);
             } else {
                 line.getErr().println("althing: " + error.text());
             }
@@ -202,7 +212,15 @@ public final class Althing {
                 e.printStackTrace(line.getErr());
             }
             line.getErr().flush();
-            return error.exitCode();
+            return exit;
+        }
+
+        private static boolean detailed(CommandLine.ParseResult parsed) {
+            boolean byEnvironment = !System.getenv().getOrDefault("ALTHING_DETAILED_EXIT_CODES", "")
+                    .matches("(?i)|0|false|no|off");
+            return parsed.asCommandLineList().stream().map(CommandLine::getParseResult)
+                    .filter(each -> each.hasMatchedOption(DETAILED)).findFirst()
+                    .map(each -> each.matchedOptionValue(DETAILED, true)).orElse(byEnvironment);
         }
 
         private static String unexpected(Throwable e) {

@@ -12,7 +12,7 @@ public final class ApiProblemException extends UserError {
 
     /** For a command whose exit codes differ from the usual ones. */
     public ApiProblemException(ApiProblem problem, int exitCode) {
-        super(exitCode, problem.text());
+        super(exitCode, exitCode == ExitCode.REFUSED ? ErrorKind.of(problem) : ErrorKind.of(exitCode), problem.text());
         this.problem = problem;
     }
 

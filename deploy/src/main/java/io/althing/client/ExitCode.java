@@ -15,6 +15,12 @@ public final class ExitCode {
 
     /** All is as it says, but who says so is not known: nothing outside vouches for it. */
     public static final int UNVOUCHED = 5;
+    /** In place of {@link #REFUSED}, with detailed exit codes: what was to be created exists. */
+    public static final int EXISTS = 6;
+    /** In place of {@link #REFUSED}, with detailed exit codes: something that the command names does not exist. */
+    public static final int NOT_FOUND = 7;
+    /** In place of {@link #REFUSED}, with detailed exit codes: the cluster's present state does not allow the request. */
+    public static final int NOT_NOW = 8;
 
     private ExitCode() {}
 }

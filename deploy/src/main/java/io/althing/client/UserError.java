@@ -5,19 +5,31 @@ public class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final int exitCode;
+    private final ErrorKind kind;
 
     /**
      * @param exitCode one of {@link ExitCode}
      * @param message what is wrong and what to do
      */
     public UserError(int exitCode, String message) {
+        this(exitCode, ErrorKind.of(exitCode), message);
+    }
+
+    UserError(int exitCode, ErrorKind kind, String message) {
         super(message);
         this.exitCode = exitCode;
+        this.kind = kind;
     }
 
     public UserError(int exitCode, String message, Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;
+        this.kind = ErrorKind.of(exitCode);
+    }
+
+    /** Something that the command names is not in the cluster. */
+    public static UserError notFound(String message) {
+        return new UserError(ExitCode.REFUSED, ErrorKind.NOT_FOUND, message);
     }
 
     /** A mistake on the command line or in a file it names. */
@@ -34,5 +46,19 @@ public class UserError extends RuntimeException {
     /** The process's exit code. */
     public int exitCode() {
         return exitCode;
+    }
+
+    /** The process's exit code for a script that has asked for detailed ones. */
+    public int detailedExitCode() {
+        return switch (kind) {
+            case ALREADY_EXISTS -> ExitCode.EXISTS;
+            case NOT_FOUND -> ExitCode.NOT_FOUND;
+            case NOT_NOW -> ExitCode.NOT_NOW;
+            case REFUSED, USAGE, UNAVAILABLE, OUTCOME_UNKNOWN -> exitCode;
+        };
+    }
+
+    public ErrorKind kind() {
+        return kind;
     }
 }

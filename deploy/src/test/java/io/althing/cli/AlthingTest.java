@@ -116,6 +116,21 @@ class AlthingTest extends AlthingSetUp {
         assertThat(eu.asked).extracting(FakeRegion.Asked::deadline).containsExactly("2000");
     }
 
+    @ParameterizedTest
+    @CsvSource({"409, already-exists, 6, already-exists", "404, not-found, 7, not-found", "409, not-now, 8, not-now",
+            "429, overloaded, 8, not-now", "404, no-such-path, 1, refused", "403, not-permitted, 1, refused",
+            "503, no-quorum, 3, unavailable"})
+    void a_refusal_has_its_own_exit_code_only_on_request(int status, String type, int code, String kind) {
+        List.of(us, eu).forEach(region -> region.answer("POST /v1/models", status,
+                "{\"type\":\"https://althing.io/problems/" + type + "\",\"detail\":\"exists, not found, not now\"}"));
+
+        assertThat(run("model", "create", "m", "-o", "json")).isEqualTo(code > 5 ? 1 : code);
+        assertThat(err.toString()).contains("\"kind\":\"" + kind + "\"");
+        assertThat(run("--detailed-exit-codes", "model", "create", "m")).isEqualTo(code);
+        assertThat(run("model", "create", "m", "--detailed-exit-codes", "-o", "json")).isEqualTo(code);
+        assertThat(err.toString().lines().toList().getLast()).startsWith("{\"exitCode\":" + code);
+    }
+
     @Test
     void programs_read_errors_too() {
         us.answer("GET /v1/rollback-votes/" + ID, 404,

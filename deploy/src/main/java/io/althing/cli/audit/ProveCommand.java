@@ -46,7 +46,7 @@ final class ProveCommand implements Callable<Integer> {
         Trust.Trusted trust = log.trusted();
         long size = trust.checkpoint().head().size();
         indices.stream().filter(index -> index < 0 || index >= size).findFirst().ifPresent(index -> {
-            throw new UserError(ExitCode.REFUSED, log.name() + " has no entry " + index
+            throw UserError.notFound(log.name() + " has no entry " + index
                     + " under its checkpoint of size " + size + "; a fresh entry is covered within a few seconds");
         });
         ArrayNode made = JsonNodes.mapper().createArrayNode();

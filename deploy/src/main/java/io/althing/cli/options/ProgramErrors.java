@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * Errors for programs: one line of JSON, which is YAML as well, with what the API said if it was asked.
  *
- * <pre>{@code {"region"?: …, "exitCode": 1, "detail": …, "status"?: 409, "type"?: "stale-revision", "field"?: …, "rule"?: …}}</pre>
+ * <pre>{@code {"region"?: …, "exitCode": 1, "detail": …, "status"?: 409, "type"?: "stale-revision", "field"?: …, "rule"?: …, "kind": "refused"}}</pre>
  */
 public final class ProgramErrors {
     private static final Pattern WANTED = Pattern.compile("(?:^|\n)(?:-o[\n=]?|--output[\n=])(?:json|yaml)(?:\n|$)",
@@ -25,17 +25,16 @@ public final class ProgramErrors {
     }
 
     /** Prints the error that ends a command. */
-    public static void print(PrintWriter err, UserError error) {
-        print(err, JsonNodes.object(), error);
+    public static void print(PrintWriter err, UserError error, int exitCode) {
+        print(err, JsonNodes.object().put("exitCode", exitCode), error);
     }
 
     /** Prints the error of one region, where a command goes on with the others. */
     public static void print(PrintWriter err, String region, UserError error) {
-        print(err, JsonNodes.object().put("region", region), error);
+        print(err, JsonNodes.object().put("region", region).put("exitCode", error.exitCode()), error);
     }
 
     private static void print(PrintWriter err, ObjectNode line, UserError error) {
-        line.put("exitCode", error.exitCode());
         if (error instanceof ApiProblemException refused) {
             ApiProblem problem = refused.problem();
             line.put("detail", problem.detail().isEmpty() ? problem.title() : problem.detail())
@@ -46,7 +45,7 @@ public final class ProgramErrors {
         } else {
             line.put("detail", error.text());
         }
-        err.println(line);
+        err.println(line.put("kind", error.kind().word()));
         err.flush();
     }
 

@@ -1,0 +1,33 @@
+package io.althing.client;
+
+import java.util.Locale;
+
+/** What a script may conclude from an error. */
+public enum ErrorKind {
+    ALREADY_EXISTS, NOT_FOUND, NOT_NOW, REFUSED, USAGE, UNAVAILABLE, OUTCOME_UNKNOWN;
+
+    /** The kind that one of {@link ExitCode} stands for. */
+    static ErrorKind of(int exitCode) {
+        return switch (exitCode) {
+            case ExitCode.USAGE -> USAGE;
+            case ExitCode.UNREACHABLE -> UNAVAILABLE;
+            case ExitCode.OUTCOME_UNKNOWN -> OUTCOME_UNKNOWN;
+            default -> REFUSED;
+        };
+    }
+
+    /** The kind of a refusal by the API. */
+    static ErrorKind of(ApiProblem problem) {
+        return switch (problem.type()) {
+            case "already-exists" -> ALREADY_EXISTS;
+            case "not-found" -> NOT_FOUND;
+            case "not-now", "overloaded", "disk-full" -> NOT_NOW;
+            default -> REFUSED;
+        };
+    }
+
+    /** Its name for programs, such as {@code not-found}. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
