@@ -4,6 +4,7 @@ import io.althing.cli.audit.AuditCommand;
 import io.althing.cli.canary.CanaryCommands;
 import io.althing.cli.options.ProgramErrors;
 import io.althing.client.ExitCode;
+import io.althing.client.TerminalWriter;
 import io.althing.client.UserError;
 import io.althing.node.Build;
 import io.althing.node.ConfigException;
@@ -40,9 +41,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         "6:with --detailed-exit-codes: it exists already", "7:with --detailed-exit-codes: it was not found",
         "8:with --detailed-exit-codes: not now; the same command may succeed later"})
 public final class Althing {
-    /** S_IFMT and S_IFIFO of stat(2). */
+    /** S_IFMT, S_IFIFO and S_IFCHR of stat(2). */
     private static final int FILE_TYPE = 0xf000;
     private static final int PIPE = 0x1000;
+    private static final int DEVICE = 0x2000;
     private static final String DETAILED = "--detailed-exit-codes";
 
     private static final List<Class<?>> OWN = List.of(StatusCommand.class, ModelCommands.class, VersionCommands.class,
@@ -73,6 +75,9 @@ public final class Althing {
         // keys lie in key stores in memory only, where a slow password protects nothing
         System.getProperties().putIfAbsent("keystore.pkcs12.keyPbeIterationCount", "1");
         CommandLine line = commandLine(ServiceLoader.load(CommandGroup.class), args);
+        if (outputIs(DEVICE)) {
+            line.setOut(new TerminalWriter(line.getOut(), TerminalWriter::ofStandardOutput));
+        }
         try {
             System.exit(line.execute(args));
         } catch (OutOfMemoryError | LinkageError e) {
@@ -153,8 +158,12 @@ public final class Althing {
 
     /** The reader of a pipe may leave once it has read enough, as {@code head} does. */
     private static boolean piped() {
+        return outputIs(PIPE);
+    }
+
+    private static boolean outputIs(int type) {
         try {
-            return ((Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & FILE_TYPE) == PIPE;
+            return ((Integer) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & FILE_TYPE) == type;
         } catch (IOException | UnsupportedOperationException e) {
             return false;
         }

@@ -8,6 +8,7 @@ import io.althing.client.ApiResponse;
 import io.althing.client.EventStream;
 import io.althing.client.ExitCode;
 import io.althing.client.Narration;
+import io.althing.client.TerminalWriter;
 import io.althing.client.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** Shows one rollout's events until it has ended. */
@@ -243,7 +243,7 @@ final class RolloutWatch {
             share(event).ifPresent(share -> {
                 shares.put(event.data().path("region").asText(), share);
                 if (!event.data().path("gradual").asBoolean()) {
-                    out.println(lanes());
+                    out.println(lanes(TerminalWriter.columns(out)));
                 }
             });
         }
@@ -265,12 +265,14 @@ final class RolloutWatch {
     }
 
     /** What share of its traffic each region gives the version, as bars of ten. */
-    private String lanes() {
-        return "    " + shares.entrySet().stream().map(region -> {
+    private String lanes(int room) {
+        List<String> lanes = shares.entrySet().stream().map(region -> {
             int tenths = (region.getValue() + TENTH - 1) / TENTH;
             return region.getKey() + " " + "■".repeat(tenths) + "□".repeat(10 - tenths) + " "
                     + Views.percent(region.getValue());
-        }).collect(Collectors.joining("   "));
+        }).toList();
+        String line = "    " + String.join("   ", lanes);
+        return line.length() <= room ? line : "    " + String.join("\n    ", lanes);
     }
 
     /** The monitoring begins without the confirmation of regions that do not monitor. */
