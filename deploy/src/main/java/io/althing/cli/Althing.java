@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import io.althing.cli.audit.AuditCommand;
 import io.althing.cli.canary.CanaryCommands;
+import io.althing.cli.logs.LogsCommand;
 import io.althing.cli.options.ProgramErrors;
 import io.althing.client.ExitCode;
 import io.althing.client.TerminalWriter;
@@ -55,7 +56,7 @@ public final class Althing {
             AuditCommand.class, ClusterCommands.class, BackupCommands.class, RestoreCommand.class, RecoverCommand.class,
             CertsCommands.class, TokenCommands.class, NodeCommand.class,
             AgentCommand.class,
-            UpCommand.class, DemoCommand.class, ContextCommands.class, CompletionCommand.class, TrainCommand.class,
+            UpCommand.class, LogsCommand.class, DemoCommand.class, ContextCommands.class, CompletionCommand.class, TrainCommand.class,
             HelpCommand.class);
 
     @Option(names = DETAILED, scope = ScopeType.INHERIT, description = "end with 6 (exists), 7 (not found) or 8 (not now) in place of 1 (or ALTHING_DETAILED_EXIT_CODES=1)")

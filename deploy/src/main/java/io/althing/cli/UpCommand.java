@@ -150,6 +150,7 @@ final class UpCommand implements Callable<Integer> {
                   %4$s %3$s%2$s     (and what it says next)
                   %4$s region cut eu-west%2$s     (and heal)
                   %4$s audit verify%2$s
+                  %4$s logs --follow%2$s
                 Ctrl-C stops all; the data stays.
                 """, data, target, model, Build.command());
         out.flush();

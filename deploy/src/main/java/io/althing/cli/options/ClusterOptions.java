@@ -93,11 +93,12 @@ public final class ClusterOptions {
 
     /** The cluster that is meant; it stays the same if somebody chooses another context while the command runs. */
     private synchronized Contexts.Context cluster() {
-        meant = meant.or(() -> Optional.of(chooseCluster()));
+        meant = meant.or(() -> Optional.of(chosen(target, context)));
         return meant.orElseThrow();
     }
 
-    private Contexts.Context chooseCluster() {
+    /** The cluster that {@code --target} and {@code --context} mean, be they given or not. */
+    public static Contexts.Context chosen(Optional<Path> target, Optional<String> context) {
         if (target.isPresent() && context.isPresent()) {
             return new Contexts.Context(target.get(), Contexts.read().chosen(context)
                     .filter(chosen -> chosen.isAt(target.get()))

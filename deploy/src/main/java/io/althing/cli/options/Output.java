@@ -48,6 +48,11 @@ public final class Output {
         }
     }
 
+    /** Whether nobody takes the output any more, as when the reader of a pipe has left. */
+    public boolean closed() {
+        return mixee.commandLine().getOut().checkError() || System.out.checkError();
+    }
+
     /** Tells how long work goes on, beside the output. */
     public void progress(String line) {
         PrintWriter err = mixee.commandLine().getErr();

@@ -1,0 +1,77 @@
+package io.althing.cli.logs;
+
+import io.althing.client.ExitCode;
+import io.althing.client.FileErrors;
+import io.althing.client.UserError;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The entries of one process's log, in the order in which they were written. One thread. */
+final class ProcessLog implements Closeable {
+    private final String name;
+    private final Path path;
+    private final GrowingFile file;
+    private Optional<String> unread = Optional.empty();
+    private Optional<LogEntry> unreadEntry = Optional.empty();
+    private Instant time = Instant.EPOCH;
+    private LogEntry.Level level = LogEntry.Level.warn;
+
+    /** @param name such as {@code us-east/node} */
+    ProcessLog(String name, Path path, boolean followed) {
+        this.name = name;
+        this.path = path;
+        this.file = new GrowingFile(path, followed);
+    }
+
+    String name() {
+        return name;
+    }
+
+    /**
+     * The next entry; empty if there is none now.
+     *
+     * @throws UserError if the file cannot be read
+     */
+    Optional<LogEntry> next() throws InterruptedException {
+        try {
+            if (unread.isEmpty() && !advance()) {
+                return Optional.empty();
+            }
+            return Optional.of(entry());
+        } catch (ClosedByInterruptException e) {
+            throw (InterruptedException) new InterruptedException().initCause(e);
+        } catch (IOException e) {
+            throw new UserError(ExitCode.USAGE, FileErrors.with(path, e), e);
+        }
+    }
+
+    /** An entry without a time gets that of the one before it, or the file's if it is the last. */
+    private LogEntry entry() throws IOException {
+        boolean timed = unreadEntry.isPresent();
+        LogEntry first = unreadEntry.orElseGet(() -> LogEntry.untimed(unread.orElseThrow(), time, level));
+        List<String> more = new ArrayList<>();
+        while (advance() && unreadEntry.isEmpty() && !LogEntry.isFatal(unread.orElseThrow())) {
+            more.add(unread.orElseThrow());
+        }
+        time = !timed && unread.isEmpty() && file.changed().isAfter(time) ? file.changed() : first.time();
+        level = first.level();
+        return first.with(time, more);
+    }
+
+    private boolean advance() throws IOException {
+        unread = file.next();
+        unreadEntry = unread.flatMap(LogEntry::timed);
+        return unread.isPresent();
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}
