@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.EventStream;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -30,6 +32,9 @@ final class RolloutWatch {
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
     private static final int EMPTY_STREAMS_AT_ONCE = 3;
+    /** In units of the time between two reads: two minutes, enough for a restart. */
+    private static final int OUTAGE = 12;
+    private static final int TRIES_BETWEEN_READS = 10;
 
     private final ClusterOptions cluster;
     private final String rollout;
@@ -40,6 +45,9 @@ final class RolloutWatch {
     private Optional<String> lastSeen = Optional.empty();
     /** How many were opened since the last event. */
     private int emptyStreams;
+    private boolean shown;
+    /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
+    private OptionalLong lostAt = OptionalLong.empty();
     /** The region to ask first, once another one was found cut off. */
     private volatile String answering = "";
 
@@ -65,6 +73,7 @@ final class RolloutWatch {
             ApiClient client = all.first(answering).connectedFirst();
             try (EventStream events = events(client)) {
                 ApiResponse now = read(client);
+                lostAt = OptionalLong.empty();
                 List<String> behind = behind(client, now.json());
                 boolean monitoring = Views.text(now.json().path("rollout"), "state").equals("monitoring");
                 Optional<Integer> ended = ended(now.json())
@@ -74,6 +83,7 @@ final class RolloutWatch {
                 RolloutShares served = RolloutShares.read(client, now.json());
                 now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
                 if (lastSeen.isEmpty() || ended.isPresent()) {
+                    shown = true;
                     if (cluster.json()) {
                         cluster.writeNext(now.json());
                         cluster.out().flush();
@@ -98,17 +108,38 @@ final class RolloutWatch {
                 }
             } catch (IOException e) {
                 cluster.progress("the event stream broke (" + e.getMessage() + "); opening it again");
+            } catch (UserError e) {
+                outlast(e);
             }
         }
     }
 
+    /** Pauses if the cluster has answered before and may be restarting or electing a leader; else throws the error. */
+    private void outlast(UserError error) {
+        boolean passing = error.exitCode() == ExitCode.UNREACHABLE
+                || (error instanceof ApiProblemException said && said.problem().temporary());
+        Duration patience = betweenReads.multipliedBy(OUTAGE);
+        if (!shown || !passing || (lostAt.isPresent() && System.nanoTime() - lostAt.getAsLong() > patience.toNanos())) {
+            throw error;
+        }
+        if (lostAt.isEmpty()) {
+            lostAt = OptionalLong.of(System.nanoTime());
+            cluster.progress("no region answers now; trying again for " + patience.toSeconds() + " s");
+        }
+        emptyStreams = 0;
+        pause(betweenReads.dividedBy(TRIES_BETWEEN_READS));
+    }
+
     /** A proxy may end each stream at once. */
     private void pauseIfStreamsBringNothing() {
-        if (emptyStreams++ < EMPTY_STREAMS_AT_ONCE) {
-            return;
+        if (emptyStreams++ >= EMPTY_STREAMS_AT_ONCE) {
+            pause(betweenReads.dividedBy(2));
         }
+    }
+
+    private static void pause(Duration length) {
         try {
-            Thread.sleep(betweenReads.dividedBy(2));
+            Thread.sleep(length);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UserError(ExitCode.UNREACHABLE, "interrupted", e);

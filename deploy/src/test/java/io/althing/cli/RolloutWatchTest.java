@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,27 @@ class RolloutWatchTest {
             assertThat(said.toString()).containsOnlyOnce("no region tells how the rollout goes on");
         } finally {
             watch.join();
+        }
+    }
+
+    @Test
+    void a_watch_outlasts_a_moment_in_which_its_only_region_gives_no_answer(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ID;
+            us.answer(EVENTS, 200, "").answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            us.beforeAnswer = () -> {
+                long reads = us.asked.stream().filter(asked -> asked.line().equals(read)).count();
+                if (reads < 3 && List.copyOf(us.asked).getLast().line().equals(read)) {
+                    us.answerOnce(read, reads == 1 ? 200 : 503, "{\"rollout\": {\"state\": \"running\"}}");
+                }
+            };
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var said = new StringWriter();
+
+            Cli.run(said, "rollout", "watch", ID, "--target", file.toString());
+
+            assertThat(said.toString()).containsSubsequence("is running", "trying again", "was aborted");
         }
     }
 
