@@ -1,9 +1,11 @@
 package io.althing.cli;
 
 import io.althing.cli.options.ClusterOptions;
+import io.althing.client.ApiClient;
 import io.althing.client.Contexts;
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
+import io.althing.client.Listing;
 import io.althing.client.ShellWord;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
@@ -140,7 +142,7 @@ final class UpCommand implements Callable<Integer> {
                 files.ports().pages(first), Tokens.read(files.tokens()).of("operator").orElse(""));
         cluster.endpoints().regions().forEach(
                 r -> out.printf("%-9s API %s (docs at /docs)  gateway %s%n", r.region(), r.api(), r.gateway()));
-        String model = demo ? "rollout start digits v2 --reason better" : "model create iris --owner me";
+        String model = demo ? nextInDemo(cluster.client("")) : "model create iris --owner me";
         String target = target(data, Contexts.exist() || ClusterOptions.targetOfEnvironment().isPresent());
         out.printf("""
 
@@ -154,6 +156,18 @@ final class UpCommand implements Callable<Integer> {
                 Ctrl-C stops all; the data stays.
                 """, data, target, model, Build.command());
         out.flush();
+    }
+
+    /** A model has one rollout at a time, so one that is held or still runs comes first. */
+    static String nextInDemo(ApiClient viewer) {
+        try {
+            return Listing.all(viewer, "/v1/rollouts?model=digits&active=true").path("items").valueStream()
+                    .filter(rollout -> !Views.text(rollout, "state").equals("monitoring")).findFirst()
+                    .map(rollout -> "rollout show " + Views.text(rollout, "id"))
+                    .orElse("rollout start digits v2 --reason better");
+        } catch (UserError noQuorumNow) {
+            return "rollout list";
+        }
     }
 
     /**

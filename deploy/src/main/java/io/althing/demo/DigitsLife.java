@@ -61,7 +61,7 @@ public final class DigitsLife {
         }
         Traffic traffic = new Traffic(DemoContext.MODEL, Traffic.places(cluster), digits.heldOut(), plan);
         traffic.start();
-        console.say("users send requests; roll out v2 or v3 and watch");
+        console.say("users send requests");
         return traffic;
     }
 

@@ -162,6 +162,17 @@ class UpCommandTest {
         }
     }
 
+    @Test
+    void the_demo_suggests_the_next_version_only_if_no_rollout_is_in_its_way() throws IOException {
+        try (var region = new FakeRegion("us-east")) {
+            region.answer(ROLLOUTS + "&active=true", 200, "{\"items\": []}").answerOnce(ROLLOUTS + "&active=true", 200,
+                    "{\"items\": [{\"id\": \"R\", \"state\": \"awaiting-approval\"}]}");
+
+            assertThat(UpCommand.nextInDemo(client(region))).isEqualTo("rollout show R");
+            assertThat(UpCommand.nextInDemo(client(region))).startsWith("rollout start digits v2");
+        }
+    }
+
     private static ApiClient client(FakeRegion region) {
         return new ApiClient(List.of(new ApiClient.Place(region.name, region.endpoint().api())), Optional.empty());
     }
