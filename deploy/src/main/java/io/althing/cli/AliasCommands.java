@@ -49,7 +49,8 @@ final class AliasCommands {
         ApiClient client = cluster.client("operator");
         ApiResponse now = client.send(ApiRequest.get(path(model, alias)));
         if (now.status() == NOT_FOUND) {
-            throw UserError.notFound(model + " has no alias " + alias + "; `althing alias list " + model + "` shows all");
+            throw UserError
+                    .notFound(model + " has no alias " + alias + "; `althing alias list " + model + "` shows all");
         }
         client.need(ApiRequest.delete(path(model, alias)).ifMatch(now.orThrow().json().path("revision").asLong())
                 .withKey(UUID.randomUUID().toString()));

@@ -56,7 +56,8 @@ public final class Althing {
             AuditCommand.class, ClusterCommands.class, BackupCommands.class, RestoreCommand.class, RecoverCommand.class,
             CertsCommands.class, TokenCommands.class, NodeCommand.class,
             AgentCommand.class,
-            UpCommand.class, LogsCommand.class, DemoCommand.class, ContextCommands.class, CompletionCommand.class, TrainCommand.class,
+            UpCommand.class, LogsCommand.class, DemoCommand.class, ContextCommands.class, CompletionCommand.class,
+            TrainCommand.class,
             HelpCommand.class);
 
     @Option(names = DETAILED, scope = ScopeType.INHERIT, description = "end with 6 (exists), 7 (not found) or 8 (not now) in place of 1 (or ALTHING_DETAILED_EXIT_CODES=1)")

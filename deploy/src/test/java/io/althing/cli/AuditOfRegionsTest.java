@@ -325,6 +325,15 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
     }
 
     @Test
+    void the_error_of_a_region_names_it_once() throws IOException {
+        Site site = region("us-east", entries(2, "digits"));
+        answer(site, "/v1/audit/archive", 200, new byte[]{'{', '}'});
+        answer(site, "/audit/checkpoint", 200, new byte[]{'x'});
+        assertThat(audit("archive", "check")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("althing: us-east").doesNotContain("us-east: us-east");
+    }
+
+    @Test
     void a_node_that_lags_behind_a_balancer_is_neither_a_fork_nor_damage() throws IOException {
         Site balancer = region("us-east", entries(5, "digits"));
         List<Path> nodes = List.of(Path.of(published("lagging", entries(3, "digits"))), home.resolve("us-east"));

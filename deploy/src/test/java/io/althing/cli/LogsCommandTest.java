@@ -30,10 +30,11 @@ class LogsCommandTest extends AlthingSetUp {
     private void writeLogs() throws IOException {
         append("us-east/node", line(1, "INFO", "first") + line(3, "ERROR", "third")
                 + "java.io.IOException: full\n\tat Disk.write\n" + line(5, "INFO", "fifth \u001b[2J"));
-        append("eu-west/agent", """
-                {"time":"2020-01-31T12:00:02Z","level":"INFO","logger":"io.althing.Part","message":"second"}
-                {"time":"2020-01-31T12:00:04.000001Z","level":"WARN","logger":"Part","message":"fourth","model":"m","error":"Late\\n\\tat Clock.tick\\n"}
-                """);
+        append("eu-west/agent",
+                """
+                        {"time":"2020-01-31T12:00:02Z","level":"INFO","logger":"io.althing.Part","message":"second"}
+                        {"time":"2020-01-31T12:00:04.000001Z","level":"WARN","logger":"Part","message":"fourth","model":"m","error":"Late\\n\\tat Clock.tick\\n"}
+                        """);
     }
 
     private List<String> logs(String... options) {

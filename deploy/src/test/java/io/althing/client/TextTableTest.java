@@ -13,7 +13,8 @@ class TextTableTest {
     private static final String COMMAND = "althing rollout approve " + ID;
 
     private final TextTable table = new TextTable("ROLLOUT", "MODEL", "WHY", "STATE", "REQUESTED BY")
-            .row(ID, "digits", "needs 1 approval more: " + COMMAND + ", or `althing model stop digits`", "running", "olga")
+            .row(ID, "digits", "needs 1 approval more: " + COMMAND + ", or `althing model stop digits`", "running",
+                    "olga")
             .row(ID, "iris", "", "succeeded", "ben");
 
     private String at(int columns) {

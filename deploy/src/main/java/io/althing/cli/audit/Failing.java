@@ -61,7 +61,8 @@ final class Failing {
                 if (cluster.json()) {
                     ProgramErrors.print(cluster.err(), place.region(), e);
                 } else {
-                    boolean named = e.text().startsWith(place.region() + ":") || e.text().startsWith(place.region() + " ");
+                    boolean named = e.text().startsWith(place.region() + ":")
+                            || e.text().startsWith(place.region() + " ");
                     cluster.err().println("althing: " + (named ? "" : place.region() + ": ") + e.text());
                 }
                 exit = worse(exit, e.exitCode());

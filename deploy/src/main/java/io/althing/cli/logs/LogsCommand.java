@@ -89,8 +89,9 @@ public final class LogsCommand implements Callable<Integer> {
         Path home = new ClusterHome(file).path();
         List<String> all = endpoints.regions().stream().map(Endpoints.RegionEndpoint::region).toList();
         if (all.stream().noneMatch(region -> Files.exists(home.resolve(region)))) {
-            throw UserError.usage(home + " has no logs, since `althing up` does not run this cluster there. Read them on"
-                    + " its machines, as with `journalctl -u althing-node -u althing-agent` or `kubectl logs`");
+            throw UserError
+                    .usage(home + " has no logs, since `althing up` does not run this cluster there. Read them on"
+                            + " its machines, as with `journalctl -u althing-node -u althing-agent` or `kubectl logs`");
         }
         Map<String, Path> files = new LinkedHashMap<>();
         for (String region : regions.isEmpty() ? all : regions) {
