@@ -26,6 +26,7 @@ class ReleaseFilesTest {
         String version = Build.NAME.replace("althing ", "");
         assertThat(read("pom.xml")).contains("<artifactId>althing</artifactId>\n  <version>" + version + "</version>");
         assertThat(read("deploy/helm/althing/Chart.yaml")).contains("appVersion: \"" + version + "\"");
+        assertThat(read("api/python/pyproject.toml")).contains("\nversion = \"" + version + "\"");
         assertThat(read("CHANGELOG.md")).contains("\n## " + version + "\n");
         for (String page : List.of("README.md", "CONTRIBUTING.md", "docs/INSTALL.md", "docs/UPGRADES.md")) {
             assertThat(Pattern.compile("althing-(\\d+\\.\\d+\\.\\d+)").matcher(read(page)).results()

@@ -2,6 +2,7 @@ package io.althing.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three real node processes behind relays. */
+/** Three real regions behind relays. */
 class LocalClusterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     /** A second, of all threads; JRaft's own timers alone woke more than a thousand times. */
@@ -45,7 +46,7 @@ class LocalClusterTest {
     }
 
     @Test
-    void forms_takes_writes_sits_out_a_cut_and_refuses_a_wiped_node() throws Exception {
+    void forms_takes_writes_sits_out_a_cut_serves_the_python_client_and_refuses_a_wiped_node() throws Exception {
         try (LocalCluster cluster = LocalCluster.prepare("test", files, policies(), line -> {})) {
             cluster.startNodes();
             cluster.awaitReady(PATIENCE);
@@ -67,6 +68,15 @@ class LocalClusterTest {
                     () -> cluster.client("").only(EU.value()).send(ApiRequest.get("/v1/models/third?consistency=local"))
                             .ok());
 
+            boolean python = PythonClient.isTestable();
+            if (python) {
+                cluster.startAgents();
+                GlobalPolicyProposal.ensure(cluster.client("admin"), policies().resolve("global.yaml"));
+                cluster.until("the regions to agree on their policies", PATIENCE, () -> operator
+                        .need(ApiRequest.get("/v1/policy-sets/active")).json().path("policySet").asLong() > 0);
+                PythonClient.passesItsTests(files, PATIENCE);
+            }
+
             Processes.Running node = cluster.node(EU).orElseThrow();
             var told = new CompletableFuture<String>();
             cluster.tellEnds(told::complete);
@@ -77,6 +87,7 @@ class LocalClusterTest {
             Processes.Running wiped = cluster.node(EU).orElseThrow();
             assertThat(wiped.exitCode(PATIENCE)).hasValue(ProcessExit.WIPED.code());
             assertThat(wiped.lastWords()).contains("under a new node id");
+            assumeTrue(python, "the Python client is not tested: there is no python3 of 3.9 or newer on the PATH");
         }
     }
 

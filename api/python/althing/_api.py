@@ -1,0 +1,116 @@
+"""The registry's API: asks one region after the other, and repeats what is safe to repeat."""
+
+from __future__ import annotations
+
+import re
+import time
+import uuid
+from collections.abc import Callable
+
+from . import _values
+from ._cluster import Cluster
+from ._errors import InvalidInput, OutcomeUnknown, Unavailable, refusal
+from ._files import File
+from ._http import Answer, NotSent, Unanswered, Untrusted, exchange
+from ._records import Json
+
+_PROBLEMS = "https://althing.io/problems/"
+# With these a node says that it has changed nothing, and that another may do better.
+_BUSY = (408, 429, 503, 507)
+_PAUSE_SECONDS = 0.5
+_DEADLINE_SECONDS = 10
+# A partitioned region says so only at the deadline.
+_FIRST_READ_SECONDS = 2
+_UPLOAD_SILENCE_SECONDS = 120
+
+# Takes a region's address, and whether this is the first turn of the regions.
+_Send = Callable[[str, bool], Answer]
+
+
+class Api:
+    def __init__(self, cluster: Cluster, patience: float) -> None:
+        self._cluster = cluster
+        self._patience = patience
+        # The region that answered last; it is asked first.
+        self.region: str | None = None
+
+    def get(self, path: str) -> Json:
+        def send(api: str, first: bool) -> Answer:
+            return self._ask("GET", api + path, {}, None, _FIRST_READ_SECONDS if first else _DEADLINE_SECONDS)
+
+        return self._in_turn(send, None)
+
+    def post(self, path: str, body: Json, key: str | None) -> Json:
+        if key is None:
+            key = str(uuid.uuid4())
+        if not re.fullmatch(r"[!-~]+", key):
+            raise InvalidInput(f"the key {key!r} must be of ASCII letters, digits and signs, without blanks")
+        headers = {"Content-Type": "application/json", "Idempotency-Key": key}
+        data = _values.encode(body)
+        return self._in_turn(lambda api, _: self._ask("POST", api + path, headers, data, _DEADLINE_SECONDS), key)
+
+    def upload(self, file: File) -> None:
+        def send(api: str, _: bool) -> Answer:
+            headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
+            with file.open() as body:
+                url = f"{api}/v1/artifacts/{file.digest}"
+                return exchange("PUT", url, headers, body, _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
+
+        self._in_turn(send, None)
+
+    def _bearer(self) -> dict[str, str]:
+        return {"Authorization": "Bearer " + self._cluster.token()}
+
+    def _ask(self, method: str, url: str, headers: dict[str, str], body: bytes | None, seconds: int) -> Answer:
+        headers = {**headers, **self._bearer(), "Althing-Deadline-Ms": str(1000 * seconds)}
+        return exchange(method, url, headers, body, seconds + 3, self._cluster.authorities)
+
+    def _in_turn(self, send: _Send, key: str | None) -> Json:
+        """`key` is that of a change, and None for a request that changes nothing."""
+        end = time.monotonic() + self._patience
+        causes: dict[str, str] = {}
+        unknown = False
+        while True:
+            first = not causes
+            worth_repeating = False
+            for region in sorted(self._cluster.apis, key=lambda name: name != self.region):
+                try:
+                    answer = send(self._cluster.apis[region].rstrip("/"), first)
+                except NotSent as error:
+                    causes[region] = str(error)
+                    # a cluster that has never answered is most likely not running
+                    worth_repeating |= self.region is not None and not isinstance(error, Untrusted)
+                    continue
+                except Unanswered as error:
+                    causes[region] = str(error)
+                    unknown = worth_repeating = True
+                    continue
+                if answer.status < 300 and answer.json:
+                    self.region = region
+                    return answer.json
+                by_node = str(answer.json.get("type")).startswith(_PROBLEMS)
+                passing = answer.status >= 500 or answer.status in _BUSY
+                # a refused token says nothing of an earlier request with the same key
+                if by_node and not passing and not (unknown and key and answer.status in (401, 403)):
+                    self.region = region
+                    raise refusal(answer.json)
+                causes[region] = answer.json["detail"] if by_node else _of_proxy(answer.status)
+                unknown |= answer.status >= 500 and not (by_node and answer.status in _BUSY)
+                worth_repeating |= passing
+            if not worth_repeating or time.monotonic() >= end:
+                raise self._given_up(causes, key if unknown else None)
+            time.sleep(_PAUSE_SECONDS)
+
+    def _given_up(self, causes: dict[str, str], key: str | None) -> Exception:
+        tried = "".join(f"\n  {region} at {self._cluster.apis[region]}: {why}" for region, why in causes.items())
+        if key is None:
+            return Unavailable(f"no region can answer, and nothing was changed; see `althing status`{tried}")
+        return OutcomeUnknown(
+            f"the change may have taken effect, or may yet. Repeat the call with key={key!r}, and it takes effect once{tried}",
+            key,
+        )
+
+
+def _of_proxy(status: int) -> str:
+    remedy = "raise its limit on the size of requests" if status == 413 else "check the address in endpoints.json"
+    return f"another server, such as a proxy, answers with HTTP {status}; {remedy}"

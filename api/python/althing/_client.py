@@ -1,0 +1,248 @@
+"""What a data scientist does with a cluster."""
+
+from __future__ import annotations
+
+import math
+import os
+import re
+import time
+import warnings
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+from urllib.parse import quote
+
+from . import _files, _labels, _values, _watch
+from ._api import Api
+from ._cluster import Cluster
+from ._errors import AlreadyExists, AlthingError, InvalidInput, Refused, TimedOut, Unavailable
+from ._records import Json, Rollback, Rollout, Version, rollout_of, version_of
+
+_POLL_SECONDS = 0.5
+_OUTAGE_SECONDS = 120
+
+
+def _print(line: str) -> None:
+    print(line, flush=True)
+
+
+class Client:
+    """A client of one cluster. It holds no connection, so there is nothing to close.
+
+    `target` is the cluster's endpoints.json or its folder. Without it: ALTHING_TARGET, the command line's current
+    context, or althing-data in the working directory. Without a `token`: ALTHING_TOKEN, the context's token file,
+    or the operator's token in tokens.json. A call tries the regions for `patience` seconds.
+
+    Each change takes a `key`. Changes with the same key take effect once; without one, each call has its own.
+    """
+
+    def __init__(
+        self, target: str | os.PathLike[str] | None = None, *, token: str | None = None, patience: float = 30
+    ) -> None:
+        self._cluster = Cluster(target, token)
+        self._api = Api(self._cluster, patience)
+
+    def __repr__(self) -> str:
+        return f"althing.Client({str(self._cluster.file)!r})"
+
+    def create_model(
+        self, model: str, *, owner: str = "", description: str = "", if_missing: bool = False, key: str | None = None
+    ) -> None:
+        """Creates a model. With `if_missing`, one that exists stays as it is."""
+        try:
+            self._api.post("/v1/models", _given(model=model, owner=owner or None, description=description), key)
+        except AlreadyExists:
+            if not if_missing:
+                raise
+
+    def register(
+        self,
+        model: str,
+        version: str,
+        file: str | os.PathLike[str] | bytes,
+        *,
+        examples: Mapping[str, Any] | None = None,
+        metrics: Mapping[str, Any] | None = None,
+        lineage: Mapping[str, Any] | None = None,
+        description: str = "",
+        format: str = "onnx",
+        schema: Json | None = None,
+        wait: bool = True,
+        timeout: float = 3600,
+        key: str | None = None,
+    ) -> Version:
+        """Uploads a model's file and registers it. With `wait`, returns once the version can be rolled out.
+
+        `examples` is {"inputs": rows, "outputs": the training library's answers}, each an array for the first tensor
+        or a dict of arrays by tensor name. Every region compares them before the version gets users.
+        `lineage` may have dataset (a SHA-256), trainer, parent (a version), run, code, and a dict of parameters.
+        `schema` is {"inputs": [{"name", "datatype", "shape"}], "outputs": [...]}; by default what the file declares.
+        """
+        path = f"/v1/models/{_segment(model)}"
+        files, schema = _files.of_model(file, format, schema)
+        if examples is not None:
+            files.append(_files.of_examples(examples, schema))
+        elif format.lower() == "onnx":
+            warnings.warn("without examples, nothing checks that the export answers as the trained model", stacklevel=2)
+        body = _given(
+            version=str(version),
+            description=description,
+            artifacts=[each.artifact() for each in sorted(files, key=lambda each: each.name)],
+            ioSchema=schema,
+            lineage=_lineage(lineage or {}),
+            metrics=_values.texts({} if metrics is None else metrics),
+        )
+        # finds a region with a quorum: a partitioned one takes files that the others cannot fetch
+        self._api.get(path)
+        holders = {each: self._upload(each) for each in files}
+        registered = version_of(self._api.post(path + "/versions", body, key))
+        self._gather(holders)
+        return self._ready(registered, timeout) if wait else registered
+
+    def _upload(self, file: _files.File) -> str | None:
+        self._api.upload(file)
+        return self._api.region
+
+    def _gather(self, holders: dict[_files.File, str | None]) -> None:
+        """A region that was lost after an upload cannot pass the file on."""
+        for file, holder in holders.items():
+            if holder != self._api.region:
+                try:
+                    self._api.upload(file)
+                except AlthingError as error:
+                    warnings.warn(
+                        f"the version is registered, but only {holder} has {file.name}: {error}", stacklevel=3
+                    )
+
+    def _ready(self, version: Version, timeout: float) -> Version:
+        end = time.monotonic() + timeout
+        name = f"{version.model} {version.version}"
+        trouble = ""
+        while not version.ready:
+            if time.monotonic() >= end:
+                raise TimedOut(
+                    f"{name} is registered, but not ready after {timeout:g} s: verified in {version.verified_in}{trouble}."
+                    " The regions go on fetching its files; see `althing status`"
+                )
+            time.sleep(_POLL_SECONDS)
+            try:
+                version, trouble = self.version(version.model, version.version), ""
+            except Unavailable:
+                trouble = ", when a region last answered"
+            except Refused as error:
+                raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
+        return version
+
+    def version(self, model: str, version: str) -> Version:
+        """A registered version as it is now."""
+        return version_of(self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(version)}"))
+
+    def start_rollout(
+        self, model: str, version: str, *, regions: Iterable[str] | None = None, reason: str = "", key: str | None = None
+    ) -> Rollout:
+        """Requests a rollout, by default to every region. Any `reason` overrides a version's quarantine."""
+        body = _given(model=model, version=str(version), regions=_regions(regions), reason=reason)
+        return rollout_of(self._api.post("/v1/rollouts", body, key))
+
+    def rollout(self, rollout: Rollout | str) -> Rollout:
+        """A rollout as it is now, with what each region waits for."""
+        name = rollout.id if isinstance(rollout, Rollout) else rollout
+        return rollout_of(self._api.get(f"/v1/rollouts/{_segment(name)}"))
+
+    def watch(
+        self,
+        rollout: Rollout | str,
+        *,
+        timeout: float = math.inf,
+        until_monitored: bool = False,
+        progress: Callable[[str], object] | None = _print,
+    ) -> Rollout:
+        """Returns once every region of the rollout serves the version, and raises `RolloutFailed` if it ends otherwise.
+
+        It tells `progress` each change that it sees, and outlasts two minutes in which no region answers.
+        """
+        start = answered = time.monotonic()
+        told: list[str] = []
+        while True:
+            try:
+                rollout = self.rollout(rollout)
+                told = _tell(progress, str(rollout).split("\n"), told)
+                if _watch.has_succeeded(self._api, rollout, until_monitored):
+                    return rollout
+                answered = time.monotonic()
+            except Unavailable:
+                if self._api.region is None or time.monotonic() - answered >= _OUTAGE_SECONDS:
+                    raise
+                told = _tell(progress, ["no region answers now; still watching"], told)
+            if time.monotonic() - start >= timeout:
+                raise TimedOut(f"the rollout has not ended after {timeout:g} s and goes on; watch it again\n{rollout}")
+            time.sleep(_POLL_SECONDS)
+
+    def rollback(
+        self,
+        model: str,
+        version: str | None = None,
+        *,
+        reason: str,
+        to: str | None = None,
+        regions: Iterable[str] | None = None,
+        key: str | None = None,
+    ) -> Rollback:
+        """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
+        path = f"/v1/models/{_segment(model)}"
+        body = _given(reason=reason, version=version, to=to, regions=_regions(regions))
+        # a read passes a partitioned region sooner than a change does
+        self._api.get(path)
+        raw = self._api.post(path + "/rollback", body, key)
+        done = Rollback(raw.get("version"), raw["regions"], raw.get("remaining", []), raw)
+        if done.remaining:
+            warnings.warn(
+                f"{', '.join(done.remaining)} still serve {model} {done.version}, having served no other good version;"
+                f" `althing model stop {model}` ends that",
+                stacklevel=2,
+            )
+        return done
+
+    def send_labels(
+        self, model: str, labels: Mapping[Any, Any] | Iterable[Any], *, to: str, token: str | None = None
+    ) -> dict[str, int]:
+        """Sends labels to the agent that answered the requests, and returns how many got each status.
+
+        `labels` maps request ids to labels, as a dict or a pandas Series. It may also be a list of dicts, or a
+        DataFrame, with requestId or unit, and label or values. `to` is a region, or the address of an agent's
+        operations port. Without a `token`: ALTHING_OPERATIONS_TOKEN, or `operations` in tokens.json.
+        """
+        return _labels.send(self._cluster, model, labels, to, token)
+
+
+def _given(**fields: Any) -> Json:
+    return {name: value for name, value in fields.items() if value is not None}
+
+
+def _segment(name: str) -> str:
+    if not str(name).strip("."):
+        raise InvalidInput(f"'{name}' is no name; give that of a model, version or rollout")
+    return quote(str(name), safe="")
+
+
+def _regions(regions: Iterable[str] | None) -> list[str] | None:
+    if regions is None:
+        return None
+    names = [regions] if isinstance(regions, str) else list(regions)
+    if not names:
+        raise InvalidInput("regions is empty; name regions, or leave it out to mean all")
+    return names
+
+
+def _lineage(lineage: Mapping[str, Any]) -> Json:
+    fields = _given(**lineage)
+    parameters = fields.pop("parameters", {})
+    return {**_values.texts(fields), "parameters": _values.texts(parameters)}
+
+
+def _tell(progress: Callable[[str], object] | None, lines: list[str], told: list[str]) -> list[str]:
+    """Returns what to pass as `told` the next time. A wait that only counts down is no news."""
+    gists = [re.sub(r"\(.*", lambda why: re.sub(r"\d+", "", why.group()), line) for line in lines]
+    for line, gist in zip(lines, gists):
+        if progress and gist not in told:
+            progress(line)
+    return gists

@@ -1,0 +1,119 @@
+"""Finds a cluster and a token as the command line does."""
+
+from __future__ import annotations
+
+import json
+import os
+import re
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+from urllib.request import url2pathname
+
+from ._errors import InvalidInput
+
+
+class Cluster:
+    """The content of an endpoints.json, and the tokens that go with it."""
+
+    def __init__(self, target: str | os.PathLike[str] | None, token: str | None) -> None:
+        self.file, self._token_file = _choose(target or os.environ.get("ALTHING_TARGET", "").strip())
+        if not self.file.exists():
+            raise InvalidInput(
+                f"there is no {self.file}; start a cluster with `althing up`, or name its endpoints.json"
+                " as Client(target) or in ALTHING_TARGET"
+            )
+        with _json(self.file, "a cluster's endpoints.json") as endpoints:
+            regions = endpoints["regions"]
+            self.apis: dict[str, str] = {each["region"]: each["api"] for each in regions}
+            self.operations: dict[str, str | None] = {each["region"]: each.get("operations") for each in regions}
+            self.authorities = self.file.parent / endpoints["authorities"] if "authorities" in endpoints else None
+        if not self.apis:
+            raise InvalidInput(f"{self.file} names no regions; give a cluster's endpoints.json")
+        self._token = token if token is not None else os.environ.get("ALTHING_TOKEN", "").strip() or None
+
+    def token(self) -> str:
+        """Files are read at each call, since a token may be replaced while a rollout is watched."""
+        if self._token is not None:
+            return _checked(self._token)
+        if self._token_file is not None:
+            return _checked(read_text(self._token_file).strip().partition("\n")[0])
+        return self._listed("operator", "Client(token=...) or in ALTHING_TOKEN")
+
+    def operations_token(self, given: str | None) -> str:
+        if given is None:
+            given = os.environ.get("ALTHING_OPERATIONS_TOKEN", "").strip() or None
+        if given is None:
+            return self._listed("operations", "token=... or in ALTHING_OPERATIONS_TOKEN")
+        return _checked(given)
+
+    def _listed(self, principal: str, how: str) -> str:
+        file = self.file.parent / "tokens.json"
+        if file.exists():
+            with _json(file, "an object of principals and tokens") as tokens:
+                if principal in tokens:
+                    return _checked(tokens[principal])
+        raise InvalidInput(f"{file} has no token of '{principal}'; give one as {how}")
+
+
+def _checked(token: str) -> str:
+    if not re.fullmatch(r"[ -~]+", token.strip()):
+        raise InvalidInput("the token is empty, or has characters that a header cannot carry; give the token alone")
+    return token.strip()
+
+
+def _choose(target: str | os.PathLike[str]) -> tuple[Path, Path | None]:
+    """The endpoints.json, and the token file of the context that means it."""
+    if not target:
+        current, _ = _contexts()
+        return current or (Path("althing-data", "endpoints.json").absolute(), None)
+    if "://" in str(target):
+        raise InvalidInput(f"{target} is an address; give the path of the cluster's endpoints.json")
+    file = Path(target).expanduser().absolute()
+    if file.is_dir():
+        file /= "endpoints.json"
+    try:
+        current, contexts = _contexts()
+    except InvalidInput:
+        return file, None
+    if current and current[0].resolve() == file.resolve():
+        return file, current[1]
+    tokens = {token for at, token in contexts if at.resolve() == file.resolve()}
+    return file, tokens.pop() if len(tokens) == 1 else None
+
+
+def _contexts() -> tuple[tuple[Path, Path | None] | None, list[tuple[Path, Path | None]]]:
+    """The current one and all that `althing context set` has written."""
+    home = os.environ.get("XDG_CONFIG_HOME", "").strip() or os.path.expanduser("~/.config")
+    file = Path(home, "althing", "contexts.json")
+    if not os.path.exists(file) or read_text(file).strip() in ("", "null"):
+        return None, []
+    with _json(file, "a file of `althing context set`") as saved:
+        contexts = {
+            name: (_path(each["target"]), _path(each["tokenFile"]) if each.get("tokenFile") else None)
+            for name, each in saved.get("contexts", {}).items()
+        }
+        return contexts[saved["current"]] if saved.get("current") else None, list(contexts.values())
+
+
+def _path(written: str) -> Path:
+    return Path(url2pathname(urlsplit(written).path) if written.startswith("file:") else written)
+
+
+def read_text(file: Path) -> str:
+    try:
+        return file.read_text(encoding="utf-8-sig", errors="replace")
+    except OSError as error:
+        raise InvalidInput(f"{file} cannot be read: {error.strerror}") from None
+
+
+@contextmanager
+def _json(file: Path, what: str) -> Iterator[Any]:
+    """The file's content. A wrong form that its reader meets becomes an error that names the file."""
+    text = read_text(file)
+    try:
+        yield json.loads(text)
+    except (json.JSONDecodeError, KeyError, TypeError, AttributeError):
+        raise InvalidInput(f"{file} is not {what}; correct it") from None

@@ -1,0 +1,79 @@
+"""What can go wrong. Each message names the cause and the remedy."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from ._records import Rollout
+
+
+class AlthingError(Exception):
+    """The base of this package's errors."""
+
+
+class InvalidInput(AlthingError, ValueError):
+    """An argument, or a file that it names, is wrong. Nothing was changed."""
+
+
+class Refused(AlthingError):
+    """The cluster refused, and nothing was changed. The attributes are those of the API's problem document."""
+
+    def __init__(self, message: str, problem: Mapping[str, Any] | None = None) -> None:
+        super().__init__(message)
+        problem = problem or {}
+        self.status: int = problem.get("status", 0)
+        self.type: str = problem.get("type", "").rpartition("/")[2]
+        self.field: str = problem.get("field", "")
+        self.rule: str = problem.get("rule", "")
+
+
+class AlreadyExists(Refused):
+    """The model or version exists."""
+
+
+class NotFound(Refused):
+    """Something that the call names does not exist."""
+
+
+class NotNow(Refused):
+    """The cluster's present state does not allow the call; `rule` says why."""
+
+
+class NotPermitted(Refused):
+    """The token is missing or not valid, or lacks the role."""
+
+
+class Unavailable(AlthingError):
+    """No region answered, or none has a quorum. Nothing was changed."""
+
+
+class OutcomeUnknown(AlthingError):
+    """The change may have taken effect. Repeating the call with this `key` makes it take effect once."""
+
+    def __init__(self, message: str, key: str | None = None) -> None:
+        super().__init__(message)
+        self.key = key
+
+
+class TimedOut(AlthingError, TimeoutError):
+    """A wait has ended. The cluster goes on with what was asked."""
+
+
+class RolloutFailed(AlthingError):
+    """The watched rollout did not bring its version to all of its regions."""
+
+    def __init__(self, message: str, rollout: Rollout) -> None:
+        super().__init__(message)
+        self.rollout = rollout
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (str(self), self.rollout)
+
+
+def refusal(problem: Mapping[str, Any]) -> Refused:
+    """The error for a problem document, chosen by its type and never by its words."""
+    kinds = {"already-exists": AlreadyExists, "not-found": NotFound, "not-now": NotNow}
+    kind = NotPermitted if problem["status"] in (401, 403) else kinds.get(problem["type"].rpartition("/")[2], Refused)
+    remedy = ". Give a valid token as Client(token=...) or in ALTHING_TOKEN" if problem["status"] == 401 else ""
+    return kind(f"{problem['detail']}{remedy}", problem)

@@ -1,0 +1,132 @@
+"""The files of a version, checked before any is sent."""
+
+from __future__ import annotations
+
+import hashlib
+import io
+import mmap
+import os
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Any, BinaryIO
+
+from . import _onnx, _values
+from ._errors import InvalidInput
+from ._records import Json
+
+_EXAMPLES = "reference-answers.json"
+_LARGEST_EXAMPLES = 16 << 20
+_LARGEST = 4 << 30
+_BLOCK = 1 << 20
+
+
+class File:
+    """It is read once for its digest and once to be sent, and may be larger than the memory."""
+
+    def __init__(self, name: str, format: str, content: Path | bytes) -> None:
+        self.name, self.format, self._content = name, format, content
+        digest = hashlib.sha256()
+        with self.open() as stream:
+            self.size = stream.seek(0, os.SEEK_END)
+            if not 0 < self.size <= _LARGEST:
+                raise InvalidInput(f"{name} has {self.size} bytes; a file must have from 1 byte to 4 GiB")
+            stream.seek(0)
+            while block := stream.read(_BLOCK):
+                digest.update(block)
+        self.digest = digest.hexdigest()
+
+    def open(self) -> BinaryIO:
+        if isinstance(self._content, bytes):
+            return io.BytesIO(self._content)
+        try:
+            return self._content.open("rb")
+        except OSError as error:
+            raise InvalidInput(f"{self._content} cannot be read: {error.strerror}") from None
+
+    def artifact(self) -> Json:
+        return {"name": self.name, "format": self.format, "digest": self.digest, "size": self.size}
+
+
+def of_model(source: object, format: str, schema: Json | None) -> tuple[list[File], Json]:
+    """The model's files, and the given schema or else the one that its file declares."""
+    content = _content(source)
+    name = content.name if isinstance(content, Path) else "model"
+    if format.lower() != "onnx":
+        if schema is None:
+            raise InvalidInput(f"a {format} file does not say what it reads and writes; give schema=")
+        return [File(name, format, content)], schema
+    model = File(name if name.endswith(".onnx") else "model.onnx", format, content)
+    try:
+        if isinstance(content, bytes):
+            weights, schema = _described(content, schema)
+        else:
+            with model.open() as stream, mmap.mmap(stream.fileno(), 0, access=mmap.ACCESS_READ) as mapped:
+                weights, schema = _described(mapped, schema)
+    except _onnx.Malformed:
+        raise InvalidInput(
+            f"{content if isinstance(content, Path) else 'the content'} is no ONNX model, or only a part of one; export"
+            " the model to ONNX, or give format= and schema= if another server runs it"
+        ) from None
+    return [model, *(File(each, format, _beside(content, each)) for each in weights)], schema
+
+
+def _content(source: object) -> Path | bytes:
+    if isinstance(source, (bytes, bytearray, memoryview)):
+        return bytes(source)
+    if not isinstance(source, (str, os.PathLike)):
+        raise InvalidInput(
+            f"a {type(source).__name__} is neither a path nor bytes; export the model to ONNX, and give its file or"
+            " its SerializeToString()"
+        )
+    path = Path(source).expanduser()
+    if not path.is_file():
+        remedy = "; `althing version register` takes a directory" if path.is_dir() else ""
+        raise InvalidInput(f"{path.absolute()} is no file{remedy}")
+    return path
+
+
+def _described(data: _onnx.Buffer, schema: Json | None) -> tuple[list[str], Json]:
+    model = _onnx.Model(data)
+    return model.weight_files(), schema or model.schema()
+
+
+def _beside(model: Path | bytes, name: str) -> Path:
+    """The maker of a model could name any file of this machine."""
+    if isinstance(model, bytes):
+        raise InvalidInput(f"the model keeps weights in '{name}'; give the path of its file, with that one beside it")
+    folder = model.parent.resolve()
+    weights = (folder / name).resolve()
+    if weights != folder / name or folder not in weights.parents or "/." in "/" + name or not weights.is_file():
+        raise InvalidInput(
+            f"{model} keeps weights in '{name}', which is missing, hidden, a link or outside its directory; nothing"
+            " was sent. If it belongs to the model, copy it beside the model"
+        )
+    return weights
+
+
+def of_examples(examples: Mapping[str, Any], schema: Json) -> File:
+    if not isinstance(examples, Mapping) or set(examples) != {"inputs", "outputs"}:
+        raise InvalidInput('give examples as {"inputs": rows, "outputs": answers}')
+    sides = {side: _by_name(side, examples[side], schema) for side in ("inputs", "outputs")}
+    missing = [each["name"] for each in schema["inputs"] if each["name"] not in sides["inputs"]]
+    if missing:
+        raise InvalidInput(f"the examples lack the inputs {missing}; give inputs as a dict, such as dict(data_frame)")
+    counts = [(name, len(rows)) for side in sides.values() for name, rows in side.items()]
+    if len({count for _, count in counts}) > 1:
+        raise InvalidInput(f"the examples have different numbers of rows, {counts}; give one row for each example")
+    data = _values.encode(sides)
+    if len(data) > _LARGEST_EXAMPLES:
+        raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")
+    return File(_EXAMPLES, "json", data)
+
+
+def _by_name(side: str, given: Any, schema: Json) -> dict[str, Any]:
+    names = [each["name"] for each in schema.get(side, [])]
+    named = given if isinstance(given, Mapping) else dict.fromkeys(names[:1], given)
+    if not named or not set(named) <= set(names):
+        raise InvalidInput(f"the examples have the {side} {list(named)}, and the model has {names}; use its names")
+    tensors = {name: _values.plain(rows) for name, rows in named.items()}
+    for name, rows in tensors.items():
+        if not isinstance(rows, (list, tuple)) or not rows:
+            raise InvalidInput(f"the examples have no rows of '{name}'; give a list or a dense array")
+    return tensors

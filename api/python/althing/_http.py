@@ -1,0 +1,135 @@
+"""One request to one server, and the trust in its certificate."""
+
+from __future__ import annotations
+
+import http.client
+import json
+import socket
+import ssl
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any, BinaryIO
+from urllib.parse import urlsplit
+
+from ._cluster import read_text
+from ._errors import InvalidInput
+
+_CONNECT_SECONDS = 5
+_BLOCK = 1 << 18
+# ssl.VERIFY_X509_PARTIAL_CHAIN from Python 3.10 on: a listed intermediate is an authority, too
+_PARTIAL_CHAIN = 0x80000
+
+
+class NotSent(Exception):
+    """No byte of the request has left."""
+
+
+class Untrusted(NotSent):
+    """Trying again will not help."""
+
+
+class Unanswered(Exception):
+    """The server may have acted on the request."""
+
+
+@dataclass(frozen=True)
+class Answer:
+    """`json` is empty unless the body is a JSON object."""
+
+    status: int
+    json: dict[str, Any]
+
+
+def exchange(
+    method: str, url: str, headers: dict[str, str], body: bytes | BinaryIO | None, seconds: float, authorities: Path | None
+) -> Answer:
+    """Follows no redirect, which would take the token elsewhere. `seconds` limits each silence, not the whole."""
+    connection = _connect(url, authorities)
+    parts = urlsplit(url)
+    try:
+        connection.sock.settimeout(seconds)
+        try:
+            connection.request(method, parts.path + ("?" + parts.query if parts.query else ""), body, headers)
+        except (ConnectionError, ssl.SSLError):
+            pass  # a server that refuses a body may say why before it has read all
+        response = connection.getresponse()
+        return Answer(response.status, _object(response.read()))
+    except (OSError, http.client.HTTPException) as error:
+        raise Unanswered(_why(error)) from None
+    finally:
+        connection.close()
+
+
+def _object(body: bytes) -> dict[str, Any]:
+    try:
+        found = json.loads(body)
+    except ValueError:
+        return {}
+    return found if isinstance(found, dict) else {}
+
+
+def _connect(url: str, authorities: Path | None) -> http.client.HTTPConnection:
+    """A node proves itself by the cluster's authority, at any address; any other server by its host's name."""
+    try:
+        parts = urlsplit(url)
+        host, port = parts.hostname, parts.port
+    except ValueError:
+        host = None
+    if not host or parts.scheme not in ("http", "https"):
+        raise InvalidInput(f"{url} is no address; write https://HOST:PORT or http://HOST:PORT")
+    try:
+        if parts.scheme == "http":
+            plain = http.client.HTTPConnection(host, port or 80, _CONNECT_SECONDS, blocksize=_BLOCK)
+            plain.connect()
+            return plain
+        node = _node(host, port or 443, authorities) if authorities else None
+        return node or _secure(host, port or 443, ssl.create_default_context())
+    except ssl.SSLCertVerificationError as error:
+        raise Untrusted(
+            f"its certificate is not trusted ({error.verify_message}). For a node, use the cluster's current"
+            " endpoints.json and ca/authorities.pem; for another server, name its authority in SSL_CERT_FILE"
+        ) from None
+    except OSError as error:
+        raise NotSent(_why(error)) from None
+
+
+def _node(host: str, port: int, authorities: Path) -> http.client.HTTPConnection | None:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    context.verify_flags |= _PARTIAL_CHAIN
+    try:
+        context.load_verify_locations(cadata=read_text(authorities).encode("ascii", "ignore").decode())
+    except (ssl.SSLError, ValueError):
+        raise InvalidInput(
+            f"{authorities} is missing or holds no certificate; copy ca/authorities.pem of the cluster there"
+        ) from None
+    try:
+        connection = _secure(host, port, context)
+    except ssl.SSLCertVerificationError:
+        return None
+    secured: Any = connection.sock
+    names = secured.getpeercert().get("subjectAltName", ())
+    if any(kind == "URI" and name.startswith("althing://") for kind, name in names):
+        return connection
+    connection.close()
+    return None
+
+
+def _secure(host: str, port: int, context: ssl.SSLContext) -> http.client.HTTPConnection:
+    connection = http.client.HTTPSConnection(host, port, timeout=_CONNECT_SECONDS, context=context, blocksize=_BLOCK)
+    try:
+        connection.connect()
+    except OSError:
+        connection.close()
+        raise
+    return connection
+
+
+def _why(error: Exception) -> str:
+    if isinstance(error, ConnectionRefusedError):
+        return "nobody listens"
+    if isinstance(error, socket.timeout):
+        return "no answer in time"
+    if isinstance(error, socket.gaierror):
+        return "the host's name is not known"
+    return str(error) or type(error).__name__

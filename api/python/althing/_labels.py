@@ -1,0 +1,68 @@
+"""Labels and business metrics, which go to an agent and not to the registry."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from . import _values
+from ._cluster import Cluster
+from ._errors import InvalidInput, NotPermitted, OutcomeUnknown, Refused, Unavailable
+from ._http import NotSent, Unanswered, exchange
+
+_SECONDS = 30
+_LARGEST = 16 << 20
+
+
+def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | None) -> dict[str, int]:
+    """Sends them once: an item that names a user could meet that user's next request the second time."""
+    url = _address(cluster, agent)
+    body = _values.encode({"labels": [{"model": model, **item} for item in _items(labels)]})
+    if len(body) > _LARGEST:
+        raise InvalidInput(f"these labels take {len(body) >> 20} MiB, and an agent takes 16 MiB; send fewer at a time")
+    headers = {"Content-Type": "application/json", "Authorization": "Bearer " + cluster.operations_token(token)}
+    try:
+        answer = exchange("POST", url + "/v1/feedback", headers, body, _SECONDS, cluster.authorities)
+    except NotSent as error:
+        raise Unavailable(f"no label was sent to the agent at {url}: {error}; see `althing status`") from None
+    except Unanswered as error:
+        raise _unknown(url, str(error)) from None
+    if answer.status == 202:
+        return answer.json
+    said = answer.json.get("error")
+    why = f"{url} answers HTTP {answer.status}: {said or 'is this the operations port of an agent?'}"
+    if answer.status == 503 and said:
+        raise Unavailable(f"{why}; no label was taken, try again")
+    if answer.status >= 500:
+        raise _unknown(url, f"HTTP {answer.status}")
+    if answer.status in (401, 403):
+        remedy = "give the agent's operations token as token=... or in ALTHING_OPERATIONS_TOKEN"
+        raise NotPermitted(f"{why}; {remedy}", {"status": answer.status})
+    raise Refused(f"{why}; no label was taken", {"status": answer.status})
+
+
+def _items(labels: Any) -> list[dict[str, Any]]:
+    if hasattr(labels, "columns"):
+        return list(labels.to_dict("records"))
+    if hasattr(labels, "items"):
+        return [{"requestId": request, "label": label} for request, label in labels.items()]
+    items = list(labels)
+    if not all(isinstance(item, dict) for item in items):
+        raise InvalidInput('give labels by their requests\' ids, as dict(zip(ids, labels)), or as [{"requestId": ...}]')
+    return items
+
+
+def _address(cluster: Cluster, agent: str) -> str:
+    if "://" in agent:
+        return agent.rstrip("/")
+    if agent not in cluster.operations:
+        raise InvalidInput(f"there is no region '{agent}' in {cluster.file}; it has {', '.join(cluster.operations)}")
+    url = cluster.operations[agent]
+    if url is None:
+        raise InvalidInput(f"{cluster.file} has no `operations` for {agent}; give that port as to='http://HOST:7703'")
+    return url.rstrip("/")
+
+
+def _unknown(url: str, why: str) -> OutcomeUnknown:
+    return OutcomeUnknown(
+        f"the labels may have taken effect at {url} ({why}). Items with a requestId can be sent again; they count once"
+    )

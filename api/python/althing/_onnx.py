@@ -1,0 +1,122 @@
+"""Reads the tensors and the weights' files of a model from its bytes. The numbers are those of onnx.proto."""
+
+from __future__ import annotations
+
+import mmap
+from collections.abc import Iterator
+from typing import Union
+
+from ._errors import InvalidInput
+from ._records import Json
+
+Buffer = Union[bytes, mmap.mmap]
+
+_DATATYPES = {
+    1: "FP32", 2: "UINT8", 3: "INT8", 4: "UINT16", 5: "INT16", 6: "INT32", 7: "INT64",
+    8: "BYTES", 9: "BOOL", 10: "FP16", 11: "FP64", 12: "UINT32", 13: "UINT64",
+}  # fmt: skip
+_VARINT, _BYTES = 0, 2
+_FIXED = {1: 8, 5: 4}
+
+
+class Malformed(Exception):
+    """The bytes are no ONNX model."""
+
+
+class _Message:
+    """A protobuf message within a buffer. Only what is asked for is read."""
+
+    def __init__(self, data: Buffer, start: int, end: int) -> None:
+        self._data, self._start, self._end = data, start, end
+
+    def _varint(self, at: int) -> tuple[int, int]:
+        value = 0
+        for place in range(at, min(at + 10, self._end)):
+            value |= (self._data[place] & 0x7F) << 7 * (place - at)
+            if self._data[place] < 0x80:
+                return value, place + 1
+        raise Malformed
+
+    def _fields(self, number: int) -> Iterator[int | _Message]:
+        at = self._start
+        while at < self._end:
+            tag, at = self._varint(at)
+            value: int | _Message = 0
+            if tag & 7 == _VARINT:
+                value, at = self._varint(at)
+            elif tag & 7 == _BYTES:
+                length, at = self._varint(at)
+                value, at = _Message(self._data, at, at + length), at + length
+            elif tag & 7 in _FIXED:
+                at += _FIXED[tag & 7]
+            else:
+                raise Malformed
+            if at > self._end or tag >> 3 == 0:
+                raise Malformed
+            if tag >> 3 == number:
+                yield value
+
+    def all(self, number: int) -> list[_Message]:
+        return [each for each in self._fields(number) if isinstance(each, _Message)]
+
+    def one(self, number: int) -> _Message:
+        return next(iter(self.all(number)), _Message(self._data, 0, 0))
+
+    def number(self, number: int, default: int) -> int:
+        return next((each for each in self._fields(number) if isinstance(each, int)), default)
+
+    def count_numbers(self, number: int) -> int:
+        """Of a repeated integer field, packed or not."""
+        return sum(1 if isinstance(each, int) else sum(b < 0x80 for b in each.raw()) for each in self._fields(number))
+
+    def raw(self) -> bytes:
+        return self._data[self._start : self._end]
+
+    def text(self, number: int) -> str:
+        return self.one(number).raw().decode(errors="replace")
+
+
+class Model:
+    """Its methods raise `Malformed`."""
+
+    def __init__(self, data: Buffer) -> None:
+        self._graph = _Message(data, 0, len(data)).one(7)
+        if not self._graph.all(11) or not self._graph.all(12):
+            raise Malformed
+
+    def weight_files(self) -> list[str]:
+        entries = (entry for weights in self._graph.all(5) for entry in weights.all(13))
+        return sorted({entry.text(2) for entry in entries if entry.text(1) == "location"})
+
+    def schema(self) -> Json:
+        """As the gateway serves the model: with any number of rows, and ZipMap's maps as a table."""
+        constants = {weights.text(8) for weights in self._graph.all(5)}
+        inputs = [self._tensor(each) for each in self._graph.all(11) if each.text(1) not in constants]
+        outputs = [self._tensor(each) for each in self._graph.all(12)]
+        batches = {tuple(tensor["shape"][:1]) for tensor in inputs}
+        by_rows = len(batches) == 1 and all(tuple(each["shape"][:1]) in {*batches, (-1,)} for each in outputs)
+        # some exporters declare one row for an output, and give as many as were asked
+        mistaken = [each for each in outputs if (-1,) in batches and -1 not in each["shape"]]
+        for tensor in inputs + outputs if by_rows else mistaken:
+            if tensor["shape"]:
+                tensor["shape"][0] = -1
+        return {"inputs": inputs, "outputs": outputs}
+
+    def _tensor(self, value: _Message) -> Json:
+        name, kind = value.text(1), value.one(2)
+        if kind.one(4).one(1).all(5):
+            return {"name": name, "datatype": "FP32", "shape": [-1, self._classes()]}
+        datatype = _DATATYPES.get(kind.one(1).number(1, 0))
+        if datatype is None:
+            raise InvalidInput(
+                f"the model's '{name}' is no tensor of numbers, booleans or texts, so the gateway cannot serve it;"
+                " export the model with such tensors"
+            )
+        lengths = [dimension.number(1, -1) for dimension in kind.one(1).one(2).all(1)]
+        return {"name": name, "datatype": datatype, "shape": [n if 0 < n < 1 << 63 else -1 for n in lengths]}
+
+    def _classes(self) -> int:
+        """How many the model's ZipMaps have; -1 unless they agree."""
+        maps = [node for node in self._graph.all(1) if node.text(4) == "ZipMap"]
+        counts = {sum(len(labels.all(9)) + labels.count_numbers(8) for labels in node.all(5)) for node in maps}
+        return counts.pop() if len(counts) == 1 else -1

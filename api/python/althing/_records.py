@@ -1,0 +1,92 @@
+"""The cluster's answers. `raw` holds an answer as the HTTP API gave it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from typing import Any
+
+Json = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class Version:
+    """A registered version. It is `ready` to be rolled out once a majority of the regions has its files."""
+
+    model: str
+    version: str
+    ready: bool
+    verified_in: list[str]
+    quarantine: str | None
+    metrics: dict[str, str]
+    lineage: Json
+    schema: Json
+    raw: Json = field(repr=False)
+
+
+def version_of(raw: Json) -> Version:
+    return Version(
+        model=raw["model"],
+        version=raw["version"],
+        ready=raw["ready"],
+        verified_in=raw.get("verifiedIn", []),
+        quarantine=raw.get("quarantine"),
+        metrics=raw.get("metrics", {}),
+        lineage=raw["lineage"],
+        schema=raw["ioSchema"],
+        raw=raw,
+    )
+
+
+@dataclass(frozen=True)
+class RegionPart:
+    """A rollout in one region. `percent` is the step's weight; in a mirror step, that of the copied requests."""
+
+    phase: str
+    percent: float
+    why: str
+
+    def __str__(self) -> str:
+        weight = f" at {self.percent:g} %" if self.phase in ("canary", "monitoring") else ""
+        return self.phase + weight + (f" ({self.why})" if self.why else "")
+
+
+@dataclass(frozen=True)
+class Rollout:
+    """A rollout at one moment. The answer to its start has no `regions` yet."""
+
+    id: str
+    model: str
+    version: str
+    state: str
+    why: str
+    regions: dict[str, RegionPart]
+    raw: Json = field(repr=False)
+
+    def __str__(self) -> str:
+        head = f"rollout {self.id}: {self.model} {self.version}: {self.state}" + (f" ({self.why})" if self.why else "")
+        return "\n".join([head, *(f"  {region}: {part}" for region, part in self.regions.items())])
+
+
+def rollout_of(raw: Json) -> Rollout:
+    head = raw.get("rollout", raw)
+    regions = {part["region"]: _part(part, raw["waits"].get(part["region"], {})) for part in raw.get("parts", [])}
+    return Rollout(head["id"], head["model"], head["version"], head["state"], head["why"], regions, raw)
+
+
+def _part(part: Json, wait: Json) -> RegionPart:
+    why = wait.get("detail", "")
+    if part["phase"] == "rolled-back":
+        why = part["why"]
+    elif part["phase"] == "promoted" and wait.get("rule") not in ("unconfirmed", "open-rollback-vote"):
+        why = ""
+    return RegionPart(part["phase"], part["weightBasisPoints"] / 100, why)
+
+
+@dataclass(frozen=True)
+class Rollback:
+    """The `regions` that stop serving `version`. The `remaining` ones keep it: they have served no other good one."""
+
+    version: str | None
+    regions: list[str]
+    remaining: list[str]
+    raw: Json = field(repr=False)

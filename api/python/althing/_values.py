@@ -1,0 +1,42 @@
+"""Python's, NumPy's, pandas' and PyTorch's values as JSON, without importing any of these libraries."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Mapping
+from typing import Any
+
+from ._errors import InvalidInput
+
+
+def plain(value: Any) -> Any:
+    """Arrays, series and tables as lists, row by row, and their scalars as Python's."""
+    if hasattr(value, "tolist"):
+        return value.tolist()
+    if hasattr(value, "to_numpy"):
+        return value.to_numpy().tolist()
+    return value
+
+
+def encode(value: Any) -> bytes:
+    """NaN stays NaN, which examples may hold."""
+    return json.dumps(value, default=_converted, separators=(",", ":")).encode()
+
+
+def _converted(value: Any) -> Any:
+    converted = plain(value)
+    if type(converted) is type(value):
+        raise InvalidInput(
+            f"a {type(value).__name__} cannot be sent; give numbers, texts, lists or dense arrays, without pandas' NA"
+        )
+    return converted
+
+
+def texts(values: Mapping[str, Any]) -> dict[str, str]:
+    """Metrics and parameters, which the registry keeps as texts."""
+    return {str(name): _text(value) for name, value in values.items()}
+
+
+def _text(value: Any) -> str:
+    # as a Python float, NumPy's float32 0.95 would be 0.949999988079071
+    return str(value if getattr(value, "dtype", None) == "float32" and value.shape == () else plain(value))

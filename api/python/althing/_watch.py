@@ -1,0 +1,58 @@
+"""Decides whether a rollout has ended, and how, as `althing rollout watch` does, but waits for no recovery of users."""
+
+from __future__ import annotations
+
+from ._api import Api
+from ._errors import RolloutFailed
+from ._records import Json, Rollout
+
+_FAILED = ("succeeded-partly", "aborted", "rolled-back", "recovered", "escalated")
+_ALL_USERS = 10_000
+
+
+def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool) -> bool:
+    """False while it goes on; raises `RolloutFailed` if it has ended otherwise."""
+    parts = rollout.raw["parts"]
+    arrived = rollout.state in ("succeeded", "monitoring")
+    if rollout.state in _FAILED or (arrived and any(part["phase"] == "rolled-back" for part in parts)):
+        raise RolloutFailed(f"{rollout}\n`althing rollout postmortem {rollout.id}` shows why it failed", rollout)
+    if not arrived:
+        return False
+    serving = api.get(f"/v1/models/{rollout.model}/serving?pageSize=1000")["items"]
+    targets = {target["region"]: target for target in serving if target["region"] in rollout.regions}
+    unconfirmed = _unconfirmed(rollout, targets)
+    for region in unconfirmed:
+        if api.get(f"/v1/regions/{region}").get("absent"):
+            raise RolloutFailed(
+                f"{region} is absent and has not confirmed rollout {rollout.id}; `althing region list` shows what it may serve",
+                rollout,
+            )
+    if unconfirmed or (until_monitored and rollout.state == "monitoring"):
+        return False
+    others = [region for region in rollout.regions if not _serves(targets.get(region, {}), rollout)]
+    if others:
+        raise RolloutFailed(
+            f"the rollout succeeded, but {rollout.model} {rollout.version} is no longer served in {', '.join(others)};"
+            f" `althing model history {rollout.model}` shows why",
+            rollout,
+        )
+    return True
+
+
+def _unconfirmed(rollout: Rollout, targets: dict[str, Json]) -> list[str]:
+    if rollout.state == "monitoring":
+        return [region for region, wait in rollout.raw["waits"].items() if wait["rule"] == "unconfirmed"]
+    return [
+        region
+        for region, target in targets.items()
+        if target.get("stable") == rollout.version
+        and not target["confirmed"]
+        and target.get("actual", {}).get("stable") != rollout.version
+    ]
+
+
+def _serves(target: Json, rollout: Rollout) -> bool:
+    """While the next version is monitored, the one before stays the stable one, even without users."""
+    canary = target.get("canary", {})
+    displaced = canary.get("weightBasisPoints") == _ALL_USERS and canary["version"] != rollout.version
+    return canary.get("rollout") == rollout.id or (target.get("stable") == rollout.version and not displaced)

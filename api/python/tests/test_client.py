@@ -1,0 +1,173 @@
+"""The promises of docs/PYTHON.md, against the local cluster that ALTHING_TARGET names. LocalClusterTest runs this."""
+
+import array
+import json
+import os
+import socket
+import ssl
+import tempfile
+import threading
+import unittest
+import urllib.error
+import urllib.request
+import uuid
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from pathlib import Path
+
+import althing
+
+HOME = Path(os.environ["ALTHING_TARGET"]).parent
+ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
+TOKENS = json.loads((HOME / "tokens.json").read_text())
+AUTHORITIES = HOME / ENDPOINTS["authorities"]
+US = ENDPOINTS["regions"][0]
+MODELS = Path(__file__).resolve().parents[3] / "region-agent/src/test/resources/outside/models"
+CLASSIFIER = MODELS / "sklearn-default/model.onnx"
+# like NumPy's arrays, those of the standard library are no lists and have tolist()
+ROWS = [array.array("f", [0.06, -0.56, -0.02, 0.42]), array.array("f", [2.15, -1.42, 3.1, 0.83])]
+EXAMPLES = {"inputs": ROWS, "outputs": array.array("l", [0, 2])}
+
+
+def http(url, body, headers):
+    """Status and body of a request that does not go through the client."""
+    trust = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    trust.check_hostname = False
+    trust.load_verify_locations(AUTHORITIES)
+    opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
+    try:
+        answer = opener.open(urllib.request.Request(url, body, {"Content-Type": "application/json", **headers}))
+    except urllib.error.HTTPError as refusal:
+        answer = refusal
+    with answer:
+        return answer.status, answer.read()
+
+
+def act(principal, rollout, verb):
+    revision = rollout.raw["rollout"]["revision"]
+    headers = {"Authorization": "Bearer " + TOKENS[principal], "If-Match": f'"{revision}"'}
+    body = b'{"meaning": "approve"}' if verb == "approve" else b'{"reason": "not today"}'
+    status, said = http(f"{US['api']}/v1/rollouts/{rollout.id}/{verb}", body, headers)
+    assert status == 200, said
+
+
+class LosesAnswers(BaseHTTPRequestHandler):
+    """A proxy that passes a change on to the node and then breaks the connection."""
+
+    def do_POST(self):
+        headers = {name: self.headers[name] for name in ("Authorization", "Idempotency-Key")}
+        http(US["api"] + self.path, self.rfile.read(int(self.headers["Content-Length"])), headers)
+
+
+class ClientTest(unittest.TestCase):
+    def setUp(self):
+        self.client = althing.Client()
+        self.model = "m-" + uuid.uuid4().hex
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.folder = Path(folder.name)
+
+    def client_of(self, *apis, authorities=AUTHORITIES):
+        regions = [{"region": f"r{place}", "api": api} for place, api in enumerate(apis)]
+        (self.folder / "endpoints.json").write_text(json.dumps({"regions": regions, "authorities": str(authorities)}))
+        return althing.Client(self.folder, token=TOKENS["operator"], patience=0)
+
+    def proxy(self):
+        server = HTTPServer(("127.0.0.1", 0), LosesAnswers)
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        self.addCleanup(server.server_close)
+        self.addCleanup(server.shutdown)
+        return f"http://127.0.0.1:{server.server_port}"
+
+    def nobody(self):
+        bound = socket.socket()
+        self.addCleanup(bound.close)
+        bound.bind(("127.0.0.1", 0))
+        return f"https://127.0.0.1:{bound.getsockname()[1]}"
+
+    def test_a_version_goes_from_its_file_to_users_and_gets_labels(self):
+        self.client.create_model(self.model)
+        lineage = {"trainer": "none", "parameters": {"depth": 3}}
+        version = self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES, metrics={"auc": 0.5}, lineage=lineage)
+        self.assertTrue(version.ready)
+        self.assertEqual(({"auc": "0.5"}, {"depth": "3"}), (version.metrics, version.lineage["parameters"]))
+
+        rollout = self.client.start_rollout(self.model, "v1", regions=[US["region"]])
+        told = []
+        self.assertRaises(althing.TimedOut, self.client.watch, rollout, timeout=0, progress=told.append)
+        self.assertIn("althing rollout approve " + rollout.id, "".join(told))
+        with self.assertRaises(althing.NotNow) as second:
+            self.client.start_rollout(self.model, "v1")
+        self.assertTrue(second.exception.rule)
+        act("approver-1", self.client.rollout(rollout), "approve")
+        self.assertEqual("succeeded", self.client.watch(rollout.id, timeout=90, progress=None).state)
+
+        request = b'{"id": "r-1", "inputs": [{"name": "X", "datatype": "FP32", "shape": [1, 4], "data": [1, 1, 1, 1]}]}'
+        self.assertEqual(200, http(f"{US['gateway']}/v2/models/{self.model}/infer", request, {})[0])
+        statuses = self.client.send_labels(self.model, {"r-1": 1, "r-2": 0}, to=US["region"])
+        self.assertEqual((1, 1), (statuses["joined"], statuses["unknown"]))
+        with self.assertRaisesRegex(althing.NotPermitted, "ALTHING_OPERATIONS_TOKEN"):
+            self.client.send_labels(self.model, {"r-1": 1}, to=US["operations"], token=TOKENS["operator"])
+
+        self.client.register(self.model, "v2", CLASSIFIER.read_bytes(), examples=EXAMPLES)
+        rollout = self.client.start_rollout(self.model, "v2", regions=[US["region"]])
+        act("approver-1", self.client.rollout(rollout), "approve")
+        self.assertEqual("v2", self.client.rollback(self.model, "v2", reason="a doubt").version)
+        with self.assertRaisesRegex(althing.RolloutFailed, "a doubt"):
+            self.client.watch(rollout, timeout=90, progress=None)
+
+    def test_refusals_have_their_kinds(self):
+        self.assertRaises(althing.NotFound, self.client.register, self.model, "v1", CLASSIFIER, examples=EXAMPLES)
+        self.assertRaises(althing.NotPermitted, althing.Client(token=TOKENS["viewer"]).create_model, self.model)
+        self.assertRaises(althing.InvalidInput, althing.Client(token="").create_model, self.model)
+        self.client.create_model(self.model)
+        self.client.create_model(self.model, if_missing=True)
+        self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
+
+    def test_the_schema_is_the_one_that_the_command_line_registers(self):
+        self.client.create_model(self.model)
+        with self.assertWarnsRegex(UserWarning, "without examples"):
+            version = self.client.register(self.model, "v1", CLASSIFIER, wait=False)
+        self.assertEqual([[-1], [-1, 3]], [output["shape"] for output in version.schema["outputs"]])
+
+    def test_wrong_files_and_examples_are_refused_before_anything_is_sent(self):
+        register = self.client_of(self.nobody()).register
+        with self.assertRaisesRegex(althing.InvalidInput, "no ONNX model"):
+            register("m", "v1", CLASSIFIER.read_bytes()[:30])
+        with self.assertRaisesRegex(althing.InvalidInput, "the model has .*output_probability"):
+            register("m", "v1", CLASSIFIER, examples={"inputs": ROWS, "outputs": {"label": ROWS}})
+        with self.assertRaisesRegex(althing.InvalidInput, "numbers of rows"):
+            register("m", "v1", CLASSIFIER, examples={"inputs": ROWS, "outputs": ROWS[:1]})
+
+    def test_weights_are_sent_unless_a_link_leads_to_them(self):
+        weights = MODELS / "torch-weights-beside/model.onnx.data"
+        self.client.create_model(self.model)
+        with self.assertWarns(UserWarning):
+            version = self.client.register(self.model, "v1", weights.with_name("model.onnx"), wait=False)
+        self.assertEqual(["model.onnx", "model.onnx.data"], [file["name"] for file in version.raw["artifacts"]])
+
+        (self.folder / "model.onnx").write_bytes(weights.with_name("model.onnx").read_bytes())
+        (self.folder / weights.name).symlink_to(weights)
+        self.assertRaises(althing.InvalidInput, self.client.register, self.model, "v2", self.folder / "model.onnx")
+
+    def test_a_change_whose_answer_is_lost_takes_effect_once_at_the_next_region(self):
+        self.client_of(self.nobody(), self.proxy(), US["api"]).create_model(self.model)
+        self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
+
+    def test_a_change_without_any_answer_may_have_taken_effect_and_can_be_repeated(self):
+        with self.assertRaisesRegex(althing.OutcomeUnknown, "may have taken effect") as lost:
+            self.client_of(self.proxy()).create_model(self.model)
+        self.client.create_model(self.model, key=lost.exception.key)
+        self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
+
+    def test_a_change_that_reached_nobody_has_changed_nothing(self):
+        with self.assertRaisesRegex(althing.Unavailable, "(?s)nothing was changed.*nobody listens"):
+            self.client_of(self.nobody()).create_model(self.model)
+
+    def test_a_node_is_not_trusted_without_its_authority(self):
+        of_another_node = HOME / ENDPOINTS["regions"][1]["region"] / "tls/node.pem"
+        with self.assertRaisesRegex(althing.Unavailable, "not trusted"):
+            self.client_of(US["api"], authorities=of_another_node).create_model(self.model)
+
+
+if __name__ == "__main__":
+    unittest.main()
