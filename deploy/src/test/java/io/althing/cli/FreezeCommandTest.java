@@ -1,0 +1,61 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FreezeCommandTest {
+    private static final String ID = "01JAAAAAAAAAAAAAAAAAAAAA01";
+    private static final String FREEZE = """
+            {"id": "%s", "until": "2030-01-07T08:00:00Z", "regions": ["eu"], "by": "olga", "reason": "sale"}"""
+            .formatted(ID);
+
+    @AutoClose
+    private final FakeRegion region = new FakeRegion("us");
+    private final StringWriter told = new StringWriter();
+    private final Path endpoints;
+
+    FreezeCommandTest(@TempDir Path home) throws IOException {
+        endpoints = home.resolve("endpoints.json");
+        FakeRegion.endpoints(region).write(endpoints);
+    }
+
+    private int run(String... words) {
+        return Cli.run(told, Stream.concat(Stream.of(words), Stream.of("--token=secret", "--target=" + endpoints))
+                .toArray(String[]::new));
+    }
+
+    private static String list(String... freezes) {
+        return "{\"items\": [" + String.join(",", freezes) + "]}";
+    }
+
+    @Test
+    void a_freeze_is_printed_with_the_way_to_lift_it() {
+        region.answer("POST /v1/freezes", 201, FREEZE);
+        assertThat(run("freeze", "--until=3d", "--reason=sale", "--regions=eu")).isZero();
+        assertThat(told.toString()).contains("all models in eu", "by olga: sale", "althing unfreeze " + ID);
+    }
+
+    @Test
+    void an_empty_list_of_models_does_not_mean_all() {
+        assertThat(run("freeze", "--until=3d", "--reason=sale", "--models=,")).isEqualTo(2);
+        assertThat(run("unfreeze", "--models=")).isEqualTo(2);
+    }
+
+    @Test
+    void of_several_freezes_only_a_named_one_is_lifted() {
+        String other = FREEZE.replace("AA01", "AA02");
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE, other)).answer(
+                "POST /v1/freezes/" + ID + "/lift", 200,
+                list(other));
+        assertThat(run("unfreeze")).isEqualTo(2);
+        assertThat(run("unfreeze", ID)).isZero();
+        assertThat(told.toString()).contains("there are 2 freezes", ID + " is lifted. These remain");
+    }
+}
