@@ -21,7 +21,7 @@ enum Holdup {
     /** Fields of good files that are refused while a region has yet to be added or removed, or to serve the version before others. */
     private static final Pattern OF_REGIONS = Pattern.compile("regions|spec\\.(waves|rollbackVote\\..+)");
     private static final Set<String> SHARED_RULES = Set.of("rollout-in-flight", "too-many-rollouts", "no-policy",
-            "open-rollback-vote");
+            "open-rollback-vote", "agent-rolled-back", "frozen");
     private static final int BAD_TOKEN = 401;
 
     /** A rollout waits for another file of the directory, or for the end of a rollback. */
