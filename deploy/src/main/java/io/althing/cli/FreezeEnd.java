@@ -10,6 +10,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Arrays;
@@ -23,7 +24,8 @@ final class FreezeEnd {
     private static final Pattern LENGTH = Pattern.compile("([0-9]{1,6}) ?([smhd])");
     private static final Pattern DAY_AND_TIME = Pattern
             .compile("([a-z]+|[0-9]{4}-[0-9]{2}-[0-9]{2})?[ t]?([0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?)?");
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm[:ss]", Locale.ROOT);
+    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm[:ss]", Locale.ROOT)
+            .withResolverStyle(ResolverStyle.STRICT);
     /** A freeze that ended at midnight would let rollouts go on while nobody watches. */
     private static final LocalTime MORNING = LocalTime.of(9, 0);
 
