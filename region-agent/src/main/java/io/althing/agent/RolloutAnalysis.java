@@ -311,6 +311,8 @@ final class RolloutAnalysis {
     AnalysisState state(Map<Finding, String> signals, boolean signalsDue) {
         AnalysisState.AnalysisResult found = result(false);
         Optional<Check.Totals> ofStep = last.filter(check -> current).map(Check::totals);
+        Optional<Verdict.Rollback> back = last.map(Check::verdict).filter(Verdict.Rollback.class::isInstance)
+                .map(Verdict.Rollback.class::cast);
         return new AnalysisState(subject.model(), subject.rollout(), step, weight, time.since(), evidence, found,
                 lacking()
                         .or(() -> result(true) == AnalysisState.AnalysisResult.DOUBTFUL
@@ -321,8 +323,8 @@ final class RolloutAnalysis {
                         + hindrances.lostValues(found),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
-                last.filter(check -> check.verdict() instanceof Verdict.Rollback back && !back.critical()).isPresent(),
-                MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
+                back.filter(harm -> !harm.critical()).isPresent(),
+                MetricWords.figures(hindrances.lostFigures(), metrics(), back.map(Verdict.Rollback::metric), mirrored),
                 step < 0 || explored().isPresent() ? chosen : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),

@@ -34,6 +34,9 @@ class MetricWordsTest {
                 new MetricCounts("accuracy", ArmCounts.rate(20, 8), ArmCounts.rate(200, 10)),
                 Optional.of(new Effect(estimate * 1_000_000, low * 1_000_000, high * 1_000_000)));
 
-        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty())).isEqualTo(words);
+        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty(), Optional.empty()))
+                .isEqualTo(words);
+        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.of("accuracy"), Optional.empty()))
+                .as("once its harm is proven").doesNotContain("too few");
     }
 }
