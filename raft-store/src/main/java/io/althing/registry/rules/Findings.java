@@ -36,7 +36,7 @@ final class Findings {
                 : place.part().compares() && place.rollout().state().analysed();
         // a report that was on its way when the step began is of the step before
         boolean again = command.finding() == Finding.INCONCLUSIVE && asksAgain(context.state(), place)
-                && context.agreed() - place.part().stepSince() >= place.policy().analysis().maxDurationMillis() / 2;
+                && context.agreed() - place.part().stepSince() >= untilQuestion(place) / 2;
         if (place.part().findings().contains(command.finding()) && !again) {
             return DecisionContext.notNow("reported", command.region() + " has reported this already; a finding counts"
                     + " once in a rollout");
@@ -46,6 +46,12 @@ final class Findings {
                     + place.rollout().state() + " and " + command.region() + " is " + place.part().phase());
         }
         return taken(context, place, command);
+    }
+
+    /** Milliseconds after which a step that is held up asks. A monitoring does so at its end. */
+    private static long untilQuestion(RolloutSteps.Place place) {
+        return place.policy().monitoring().filter(m -> place.part().phase() == RegionRollout.Phase.MONITORING)
+                .map(RegionPolicy.Monitoring::durationMillis).orElse(place.policy().analysis().maxDurationMillis());
     }
 
     /** Whether a person was asked at an earlier step, and is asked again if this one is held up. */
