@@ -120,7 +120,7 @@ final class Departure {
     /** Not while the version is in question, nor while another region waits for what this monitoring shows. */
     private static boolean mayEndMonitoring(RegistryState state, Rollout rollout, RegionRollout part) {
         return part.phase() == RegionRollout.Phase.MONITORING
-                && StepGates.undecided(state, rollout, part.region()).isEmpty()
+                && StepGates.undecided(state, rollout, part.region()).isEmpty() && !Questions.inMonitoring(state, part)
                 && (waived(state, rollout.id(), part.region()) || yetToBegin(state, rollout)
                         .noneMatch(policy -> policy.gates().requiresMonitored().contains(part.region())));
     }

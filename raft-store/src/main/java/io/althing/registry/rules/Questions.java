@@ -27,6 +27,12 @@ public final class Questions {
                 || Freezes.holding(state, place.rollout(), place.part(), at).isPresent());
     }
 
+    /** Whether the region has asked in its monitoring, and so has a version that fails. Only its own report or a person's word ends that one. */
+    static boolean inMonitoring(RegistryState state, RegionRollout part) {
+        return part.phase() == RegionRollout.Phase.MONITORING
+                && of(state, part).filter(question -> question.step() == part.step()).isPresent();
+    }
+
     private static Optional<Question> of(RegistryState state, RegionRollout part) {
         return part.compares()
                 ? state.get(Table.QUESTIONS, Table.key(part.rollout(), part.region()))
@@ -64,9 +70,15 @@ public final class Questions {
                 .<Event>map(region -> new Event.EvidenceWaived(rollout.id(), region)).toList();
     }
 
+    static void asked(Draft draft, Event.FindingReported event) {
+        String key = Table.key(event.rollout(), event.region());
+        draft.get(Table.REGION_ROLLOUTS, key).ifPresent(part -> draft.put(Table.QUESTIONS, key,
+                new Question(event.rollout(), event.region(), part.step(), event.finding(), Optional.empty())));
+    }
+
     static void extended(Draft draft, Event.AnalysisExtended event) {
         draft.update(Table.QUESTIONS, Table.key(event.rollout(), event.region()),
-                q -> new Question(q.rollout(), q.region(), q.finding(), Optional.of(event.until())));
+                q -> new Question(q.rollout(), q.region(), q.step(), q.finding(), Optional.of(event.until())));
     }
 
     static void waived(Draft draft, Event.EvidenceWaived event, Applied at) {

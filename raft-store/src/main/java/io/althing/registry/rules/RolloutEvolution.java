@@ -10,7 +10,6 @@ import io.althing.registry.JournalMark;
 import io.althing.registry.LastRollback;
 import io.althing.registry.ModelName;
 import io.althing.registry.OpenRollbackVoteRef;
-import io.althing.registry.Question;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
@@ -174,8 +173,7 @@ final class RolloutEvolution {
 
     static void found(Draft draft, Event.FindingReported e, Applied at) {
         if (e.effect() == Event.FindingEffect.ASKED) {
-            draft.put(Table.QUESTIONS, Table.key(e.rollout(), e.region()),
-                    new Question(e.rollout(), e.region(), e.finding(), Optional.empty()));
+            Questions.asked(draft, e);
         } else if (e.effect() != Event.FindingEffect.POSTPONED) {
             part(draft, e.rollout(), e.region(), p -> p.found(e.finding(), at.index()));
         }

@@ -250,9 +250,9 @@ final class RolloutRequests {
         List<RegionPolicy.Gates> gates = plan.scope().stream()
                 .map(region -> ModelPolicies.of(context.state(), policySet, region, command.model()).gates()).toList();
         Rollout.State first = Approvals.needed(gates) > 0 ? Rollout.State.AWAITING_APPROVAL : Rollout.State.RUNNING;
-        Optional<Outcome> frozen = Freezes.monitoring(context, command.model());
-        if (first == Rollout.State.RUNNING && frozen.isPresent()) {
-            return frozen.get();
+        Optional<Outcome> monitored = Succession.monitoringGoesOn(context, command.model());
+        if (first == Rollout.State.RUNNING && monitored.isPresent()) {
+            return monitored.get();
         }
         var story = new PendingEvents(context);
         if (first == Rollout.State.RUNNING || !context.follows(FeatureLevel.RULES)) {

@@ -131,7 +131,15 @@ final class Succession {
         return former.filter(r -> RollbackVoteDecisions.isOpen(context.state(), r)).map(Succession::voting)
                 .or(() -> former.filter(r -> r.state().active()).map(r -> inFlight(next.model(), r.id())))
                 .or(() -> former.flatMap(r -> AgentLeases.rolledBackIn(context.state(), r)))
-                .or(() -> Freezes.monitoring(context, next.model()));
+                .or(() -> monitoringGoesOn(context, next.model()));
+    }
+
+    /** Why the model's next rollout may not end the monitoring of the one before. */
+    static Optional<Outcome> monitoringGoesOn(DecisionContext context, ModelName model) {
+        RegistryState state = context.state();
+        return Rollbacks.running(state, model).filter(r -> r.state() == Rollout.State.MONITORING)
+                .filter(r -> Rollbacks.parts(state, r).stream().anyMatch(part -> Questions.inMonitoring(state, part)))
+                .map(r -> inFlight(model, r.id())).or(() -> Freezes.monitoring(context, model));
     }
 
     static Outcome voting(Rollout former) {
