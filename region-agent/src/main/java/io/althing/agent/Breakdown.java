@@ -13,24 +13,38 @@ final class Breakdown {
     private Visits.Count stable = Visits.Count.NONE;
     private Visits.Count canary = Visits.Count.NONE;
     private Optional<String> found = Optional.empty();
+    /** The first check after a restart repeats earlier visits without their failures, so it ends no breakdown. */
+    private boolean resumed;
+
+    /** Goes on from what {@link #found} gave before a restart. */
+    void resume(Optional<String> before) {
+        found = before;
+        resumed = true;
+    }
 
     /** Takes in a check; those with few users are joined. */
     void check(Visits visits) {
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
-        if (canary.failed() < FEW && canary.arrivals() - canary.failed() < FEW) {
+        if (canary.failed() < FEW && taken(canary) - canary.failed() < FEW) {
             return;
         }
         found = share(canary) > Math.max(0.5, 2 * share(stable))
                 ? Optional.of(
-                        "the version failed for " + canary.failed() + " of its last " + canary.arrivals() + " users")
-                : Optional.empty();
+                        "the version failed for " + canary.failed() + " of its last " + taken(canary) + " users")
+                : found.filter(before -> resumed);
+        resumed = false;
         stable = Visits.Count.NONE;
         canary = Visits.Count.NONE;
     }
 
     private static double share(Visits.Count count) {
-        return (double) count.failed() / Math.max(1, count.arrivals());
+        return (double) count.failed() / Math.max(1, taken(count));
+    }
+
+    /** Those for whom the version had room. One that hangs has room for few. */
+    private static long taken(Visits.Count count) {
+        return Math.max(count.failed(), count.arrivals() - count.unanswered());
     }
 
     /** For people; empty if there is none. */

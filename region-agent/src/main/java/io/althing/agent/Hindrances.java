@@ -65,8 +65,9 @@ final class Hindrances {
      *
      * @param why holds until the next check
      * @param failures of a monitored version, whose regular users do not count again
+     * @param breakdown holds until the version answers again
      */
-    record Kept(String why, Optional<ArmCounts> failures) {}
+    record Kept(String why, Optional<ArmCounts> failures, Optional<String> breakdown) {}
 
     Hindrances(RolloutAnalysis.Subject subject, LabelTrust labels) {
         this.subject = subject;
@@ -187,7 +188,7 @@ final class Hindrances {
     }
 
     Kept kept(String why) {
-        return new Kept(why, failures.map(Failures::latest));
+        return new Kept(why, failures.map(Failures::latest), breakdown.found());
     }
 
     /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either, unless the step was mirrored. */
@@ -197,6 +198,7 @@ final class Hindrances {
         Optional<Kept> kept = running.flatMap(RunningStep::hindered);
         missing = kept.map(Kept::why);
         failures = kept.flatMap(Kept::failures).map(Failures::new);
+        breakdown.resume(kept.flatMap(Kept::breakdown));
     }
 
     /** What the figures lack since a restart, for people. */

@@ -4,11 +4,15 @@ import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Command;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A version that begins to fail every request after all its users have counted. */
 class BreakdownTest extends UsersStory {
@@ -24,7 +28,7 @@ class BreakdownTest extends UsersStory {
         users.failing = 1;
         world.until("a question", () -> world.state(id) == Rollout.State.PAUSED || world.serves(AP, V2));
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
-        assertThat(world.rollout(id).why()).contains("the version failed for");
+        assertThat(world.rollout(id).why()).contains(users.turnedAway > 0 ? "found it busy" : "the version failed for");
         return id;
     }
 
@@ -34,6 +38,70 @@ class BreakdownTest extends UsersStory {
         users.failing = 0;
         world.resume(id);
         world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"blueGreen: {keep: 10s}",
+            "canary: {steps: [{setWeight: 50}, {pause: {duration: 10s}}, {setWeight: 100}]}"})
+    void a_restart_of_the_agent_ends_no_breakdown(String strategy) {
+        world.resume(breaksDown(strategy));
+        for (int i = 0; i < 2; i++) {
+            world.station(AP).restart();
+            world.passes(3_000);
+        }
+        assertThat(world.serves(AP, V2)).isFalse();
+
+        users.failing = 0;
+        world.station(AP).restart();
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_restart_of_a_standby_ends_no_breakdown() throws IOException {
+        policy("blueGreen: {keep: 10s}", BRISK, "{name: error_rate, kind: rate, bad: increase}");
+        Station standby = standby();
+        standby.users().regulars = 100;
+        RolloutId id = rollsOutFor(6);
+        standby.users().failing = 1;
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        world.resume(id);
+        standby.restart();
+        world.passes(5_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+
+        standby.users().failing = 0;
+        world.until("succeeded", () -> world.state(id) == Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void users_who_find_a_hanging_version_busy_do_not_hide_its_failures() {
+        users.turnedAway = 0.8;
+        breaksDown("blueGreen: {keep: 10s}");
+    }
+
+    @Test
+    void neither_the_next_rollout_nor_a_hold_ends_a_monitoring_that_goes_on_measuring() {
+        RolloutId id = breaksDown("blueGreen: {keep: 10s}");
+        world.resume(id);
+        world.rollout(World.V3, AP);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+        world.does(World.ADMIN, new Command.HoldRegion(AP, "maintenance"));
+        world.until("back", () -> world.serves(AP, World.V1));
+    }
+
+    @Test
+    void a_short_monitoring_asks_at_its_end_although_a_step_was_waived() {
+        policy(QUARTER, "interval: 1s, minSampleSize: 100, maxDuration: 60s",
+                "{name: error_rate, kind: rate, bad: increase}", "monitoring: {holdback: 2, duration: 10s}");
+        users.regulars = 100;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("too few users", () -> world.state(id) == Rollout.State.PAUSED);
+        world.resumeWithoutEvidence(id);
+        world.until("monitored", () -> world.state(id) == Rollout.State.MONITORING);
+        world.passes(5_000);
+        users.failing = 1;
+        world.passes(8_000);
+        assertThat(world.rollout(id).why()).contains("the version failed for");
     }
 
     @Test

@@ -126,7 +126,7 @@ public final class RollCallPlan {
         return checked
                 .map(state -> holdsUp(part, state) || (!inStep && RollbackVotePlan.objects(now, part.rollout(), state)))
                 .orElseGet(() -> stillDoubts(now, part))
-                && (checked.flatMap(SafetyPlan::cause).isPresent()
+                && (checked.isEmpty() || checked.flatMap(SafetyPlan::cause).isPresent()
                         || checked.filter(state -> AnalysisPlan.keepsPrevious(part, state)).isPresent()
                         || !AnalysisPlan.monitoringMayEnd(now, part));
     }
