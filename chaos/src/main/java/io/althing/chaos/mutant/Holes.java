@@ -61,6 +61,8 @@ final class Holes {
                         woven("enough", Advices.Yes.class)),
                 hole("steps-in-closed-windows", "a region takes steps at any time", "rules.StepGates",
                         woven("window", Advices.Empty.class)),
+                hole("steps-in-a-freeze", "a freeze holds up no region", "rules.Freezes",
+                        woven("holding", Advices.Empty.class)),
                 hole("serves-the-untried", "a version gets traffic that failed on recorded requests, or never had any",
                         "rules.StepGates", woven("validation", Advices.Empty.class)),
                 hole("gets-ahead", "in lockstep no region waits for the others", "rules.StepGates",
