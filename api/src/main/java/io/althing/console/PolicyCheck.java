@@ -26,9 +26,10 @@ import java.util.stream.Stream;
  * @param changes in what it differs from the active policy
  * @param proposal the body of the request that proposes it; empty unless it is a global policy without faults
  * @param proposed the digest of the text that was proposed last, by which the editor notices somebody else's change
+ * @param typed the digest of the text that was checked
  */
 public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldChange> changes,
-        Optional<Command.ProposeGlobalPolicy> proposal, Optional<Sha256> proposed) {
+        Optional<Command.ProposeGlobalPolicy> proposal, Optional<Sha256> proposed, Sha256 typed) {
     public PolicyCheck {
         faults = List.copyOf(faults);
         warnings = List.copyOf(warnings);
@@ -44,7 +45,7 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
             return active.global(global.policy(), text, proposed);
         }
         if (reading instanceof Reading.ForRegion own && region.equals(Optional.of(own.policy().region()))) {
-            return active.region(own, proposed);
+            return active.region(own, text, proposed);
         }
         List<Fault> faults = reading instanceof Reading.Faulty faulty
                 ? faulty.faults()
@@ -52,20 +53,21 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                         .map(own -> "this is the file of " + own + "; write kind: RegionPolicy and metadata.region: "
                                 + own)
                         .orElse("this is the file of all regions; write kind: GlobalPolicy")));
-        return new PolicyCheck(faults, List.of(), List.of(), Optional.empty(), proposed);
+        return new PolicyCheck(faults, List.of(), List.of(), Optional.empty(), proposed, text.digest());
     }
 
     private record Active(RegistryState state, PolicyLanguage language) {
-        PolicyCheck global(GlobalPolicy policy, Blob file, Optional<Sha256> proposed) {
+        PolicyCheck global(GlobalPolicy policy, Blob text, Optional<Sha256> proposed) {
             List<FieldFault> own = PolicyRules.faults(policy, regions());
             return new PolicyCheck(faults(own),
                     PolicyRules.faults(files(), policy, regions()).stream().filter(fault -> !own.contains(fault))
                             .map(Active::words).toList(),
                     language.changes(Policies.global(state, set()), policy),
-                    Optional.of(new Command.ProposeGlobalPolicy(policy, file)).filter(good -> own.isEmpty()), proposed);
+                    Optional.of(new Command.ProposeGlobalPolicy(policy, text)).filter(good -> own.isEmpty()), proposed,
+                    text.digest());
         }
 
-        PolicyCheck region(Reading.ForRegion read, Optional<Sha256> proposed) {
+        PolicyCheck region(Reading.ForRegion read, Blob text, Optional<Sha256> proposed) {
             RegionPolicy policy = read.policy();
             List<RegionPolicy> others = files().stream().filter(file -> !file.region().equals(policy.region()))
                     .toList();
@@ -81,7 +83,7 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                             + objection.bound()));
             return new PolicyCheck(List.of(),
                     Stream.of(conflicts, objections, read.doubts().stream()).flatMap(each -> each).distinct().toList(),
-                    changes, Optional.empty(), proposed);
+                    changes, Optional.empty(), proposed, text.digest());
         }
 
         private long set() {

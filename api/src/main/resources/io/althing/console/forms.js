@@ -37,6 +37,8 @@ async function change(method, path, body) {
 
 // `act` gives the address at which its result is seen.
 function onSubmit(act) {
+  // the first click of a double click may have raised a question that nobody has read yet
+  form.addEventListener('click', event => { if (event.detail > 1 && event.target.matches('button:not([type])')) event.preventDefault(); });
   form.addEventListener('submit', async event => {
     event.preventDefault();
     const button = form.querySelector('button:not([type])');
@@ -233,6 +235,8 @@ function editPolicy() {
     const asked = text.value;
     const {status, said} = await ask('POST', '/console/policies/check', {...region && {region}, text: asked});
     if (!said?.faults) throw status ? refusal(status, said) : new Error('This node does not answer');
+    // a try without an answer may have proposed this text
+    if (said.proposed === said.typed) draft.base = said.proposed;
     if ((said.proposed ?? '') !== draft.base) said.warnings.unshift(`${CHANGED}, and your text lacks its changes. "Discard my changes" shows that file.`);
     if (asked === text.value) showCheck(said, text);
     return said;
@@ -258,8 +262,10 @@ function editPolicy() {
   onSubmit(async () => {
     const {proposal, proposed = ''} = await check();
     if (!proposal) throw new Error('Mend the faults first');
-    if (proposed !== draft.base && !unsettled.key) {
+    if (proposed !== draft.base) {
       draft.base = proposed;
+      // to repeat an earlier try that took effect would replace nothing
+      unsettled = {};
       throw new Error(`${CHANGED}. To replace it with yours, press the button once more`);
     }
     await change('PUT', '/v1/policies/global', proposal);

@@ -1,0 +1,52 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.http.Settings;
+import io.althing.registry.GlobalPolicy;
+import io.althing.registry.Papers;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The editor of the global policy, in a real browser, while somebody else proposes another file. */
+class PolicyEditorTest {
+    /** This module cannot read policy files, so every text counts as good. No proposal finds a quorum. */
+    private static final String WITHOUT_QUORUM = """
+            window.proposals = 0;
+            (real => window.fetch = async (path, request) => {
+              if (request.method === 'PUT') return Response.json({detail: `no quorum for try ${++proposals}`}, {status: 503});
+              const answer = await real(path, request);
+              return request.method === 'POST' ? Response.json({...await answer.json(), proposal: {}}) : answer;
+            })(fetch); true""";
+    private static final String FAULT = "document.querySelector('#policy [role=alert]').textContent";
+
+    @Test
+    void it_asks_also_after_a_try_that_failed_and_takes_no_double_click_for_the_answer(@TempDir Path data,
+            @TempDir Path profile) throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            Moves.agreeOnPoliciesThatAskForApproval(region);
+            browser.open(region.base().resolve("/console/signin#" + Town.ADMIN.id()).toString());
+            browser.await("location.pathname === '/' && document.readyState === 'complete'");
+            browser.open(region.base().resolve("/console/policies/edit").toString());
+            browser.value(WITHOUT_QUORUM);
+            browser.type("[name=text]", "mine");
+            browser.press("Propose");
+            browser.await(FAULT + ".includes('try 1')");
+
+            region.propose(Town.ADMIN, Papers.global(GlobalPolicy.OnSilence.KEEP));
+            browser.press("Propose");
+            browser.await(FAULT);
+            assertThat(browser.value(FAULT).asText()).contains("Another file was proposed");
+
+            browser.value("document.querySelector('button.go')"
+                    + ".dispatchEvent(new MouseEvent('click', {detail: 2, bubbles: true, cancelable: true}))");
+            assertThat(browser.value(FAULT).asText()).contains("Another file was proposed");
+            browser.press("Propose");
+            browser.await(FAULT + ".includes('try 2')");
+        }
+    }
+}
