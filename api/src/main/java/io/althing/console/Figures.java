@@ -105,7 +105,7 @@ public record Figures(String region, String verdict, String reason, List<Metric>
         double most = points.stream().mapToDouble(point -> point[1]).max().orElse(0);
         var axes = new Axes(new Axes.Box(76, 12, 300, 110), points.getFirst()[0], points.getLast()[0], -1,
                 Math.max(bound, most) * 1.15);
-        var svg = new Svg(390, 150);
+        var svg = new Svg(390, 150).named("Evidence of harm at each check");
         axes.drawEvidence(svg);
         svg.line(axes.at(axes.fromX(), bound), axes.at(axes.toX(), bound), "bound");
         svg.path(points.stream().map(point -> axes.at(point[0], point[1])).toList(), "currentColor");

@@ -196,7 +196,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
                 .sorted(Comparator.comparing(Span::from)).flatMap(span -> span.version().stream()).distinct().toList();
         int margin = (int) Math.max(100,
                 10 + LETTER * regions.keySet().stream().mapToInt(String::length).max().orElse(0));
-        var svg = new Svg(margin + axis + 10, 34 * regions.size() + 22);
+        var svg = new Svg(margin + axis + 10, 34 * regions.size() + 22).named("Versions by region over time");
         int row = 0;
         for (Map.Entry<String, List<Span>> region : regions.entrySet()) {
             double top = row++ * 34.0;

@@ -66,7 +66,7 @@ public record Shares(String region, String chart) {
         double seconds = Math.max(1, Duration.between(from, to).toMillis() / 1000.0);
         double unit = seconds < 300 ? 1 : seconds < 18_000 ? 60 : 3600;
         var axes = new Axes(new Axes.Box(46, 8, 330, 80), 0, seconds / unit, 0, FULL);
-        var svg = new Svg(390, 112);
+        var svg = new Svg(390, 112).named("Share of the traffic over time");
         List<Svg.Point> outline = new ArrayList<>(List.of(axes.at(0, 0)));
         double before = 0;
         for (Change change : changes) {

@@ -19,6 +19,11 @@ public final class Svg {
         this.height = height;
     }
 
+    /** What screen readers say in place of the picture. */
+    public Svg named(String name) {
+        return add("<title>%s</title>", escape(name));
+    }
+
     /** A straight line. */
     public Svg line(Point from, Point to, String style) {
         return add("<line x1='%.1f' y1='%.1f' x2='%.1f' y2='%.1f' class='%s'/>", from.x(), from.y(), to.x(), to.y(),
