@@ -34,6 +34,34 @@ class PhoneTest {
         }
     }
 
+    @Test
+    void a_running_analysis_shows_its_whole_table_and_all_charts_have_names(@TempDir Path data, @TempDir Path profile)
+            throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            String rollout = failsItsAnalysis(region);
+            region.as(Town.agent(Town.AP)).put("/v1/regions/ap-south/agent",
+                    """
+                            {"analyses": [{"rollout": "%s", "metrics": [{"name": "error_rate", "kind": "rate",
+                              "canary": {"n": 5, "bad": 2}, "stable": {"n": 90, "bad": 1},
+                              "difference": {"estimate": 0.39, "low": -1, "high": 1, "tooFewUsers": true}}],
+                              "path": [{"check": 1, "logRollback": 0, "bound": 5}, {"check": 2, "logRollback": 1, "bound": 5}]}]}"""
+                            .formatted(rollout.replaceFirst(".*/", "")));
+            browser.open(region.base().resolve("/console/signin#" + Town.OPERATOR.id()).toString());
+            browser.await("location.pathname === '/' && document.readyState === 'complete'");
+            browser.window(390, 800, false);
+            browser.open(region.base().resolve(rollout).toString());
+            browser.await("document.body.innerText.includes('too few users to tell')");
+
+            assertThat(browser.value("(t => t.scrollWidth - t.clientWidth)(document.querySelector('.figures .wide'))")
+                    .asInt()).as("pixels out of sight").isZero();
+            browser.requireAccessible("rollout with charts");
+            browser.follow("digits");
+            assertThat(browser.text()).contains("What served where");
+            browser.requireAccessible("model with its chart");
+        }
+    }
+
     private static String failsItsAnalysis(TestRegion region) throws Exception {
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
         Moves.agreeOnPoliciesThatAskForApproval(region);
