@@ -27,7 +27,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Asks the other nodes how they are: every few seconds, so that the Cluster page can say since when one is silent, and every second while somebody
+ * Asks the other nodes how they are: every few seconds, so that the Cluster page can say since when one is silent, and more often while somebody
  * looks. Any thread.
  */
 final class NodeWatch implements AutoCloseable {
