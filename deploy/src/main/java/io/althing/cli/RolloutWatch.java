@@ -22,6 +22,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
 
 /** Shows one rollout's events until it has ended. */
@@ -46,6 +48,8 @@ final class RolloutWatch {
     /** How many were opened since the last event. */
     private int emptyStreams;
     private boolean shown;
+    /** The rollout's state, as the output has it so far. */
+    private String shownState = "";
     /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
     private OptionalLong lostAt = OptionalLong.empty();
     /** The region to ask first, once another one was found cut off. */
@@ -75,15 +79,20 @@ final class RolloutWatch {
                 ApiResponse now = read(client);
                 lostAt = OptionalLong.empty();
                 List<String> behind = behind(client, now.json());
-                boolean monitoring = Views.text(now.json().path("rollout"), "state").equals("monitoring");
+                String state = Views.text(now.json().path("rollout"), "state");
+                boolean monitoring = state.equals("monitoring");
                 Optional<Integer> ended = ended(now.json())
                         .filter(code -> behind.isEmpty() && !(monitoring && untilMonitored));
                 List<String> unconfirmed = ended.isEmpty() && behind.isEmpty() ? unconfirmed(now.json()) : behind;
                 votes.addAll(now.json().path("rollout").findValuesAsText("rollbackVote"));
+                if (ended.isPresent() && lastSeen.isPresent()) {
+                    catchUp(events, state);
+                }
                 RolloutShares served = RolloutShares.read(client, now.json());
                 now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
                 if (lastSeen.isEmpty() || ended.isPresent()) {
                     shown = true;
+                    shownState = state;
                     if (cluster.json()) {
                         cluster.writeNext(now.json());
                         cluster.out().flush();
@@ -237,12 +246,29 @@ final class RolloutWatch {
         return whole.path("parts").valueStream().anyMatch(part -> Views.text(part, "phase").equals("rolled-back"));
     }
 
+    /** Prints the events that have led to the state. The outcome is known, so a stream that fails or hangs is given up. */
+    private void catchUp(EventStream events, String state) {
+        var limit = CompletableFuture.runAsync(events::close, CompletableFuture
+                .delayedExecutor(betweenReads.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread));
+        try {
+            boolean open = true;
+            while (open && !shownState.equals(state)) {
+                open = follow(events, false);
+            }
+        } catch (IOException e) {
+            cluster.progress("the event stream broke (" + e.getMessage() + "), so the last events are missing");
+        } finally {
+            limit.cancel(false);
+        }
+    }
+
     /**
      * Prints events until the rollout moves to another state.
      *
      * @param confirming whether any event of a region ends this, too: a confirmation names no rollout
+     * @return false if the stream has ended
      */
-    private void follow(EventStream events, boolean confirming) throws IOException {
+    private boolean follow(EventStream events, boolean confirming) throws IOException {
         for (Optional<EventStream.Occurred> next = events.next(); next.isPresent(); next = events.next()) {
             EventStream.Occurred event = next.get();
             lastSeen = Optional.of(event.id());
@@ -250,14 +276,18 @@ final class RolloutWatch {
             if (concerns(event.data())) {
                 votes.addAll(event.data().findValuesAsText("rollbackVote"));
                 show(event, cluster.out());
+                if (event.type().equals("rollout-moved")) {
+                    shownState = Views.text(event.data(), "state");
+                }
                 if (event.data().has("state")) {
-                    return;
+                    return true;
                 }
             }
             if (confirming && event.data().has("region")) {
-                return;
+                return true;
             }
         }
+        return false;
     }
 
     private boolean concerns(JsonNode data) {

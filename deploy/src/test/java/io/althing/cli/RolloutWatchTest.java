@@ -97,6 +97,33 @@ class RolloutWatchTest {
     }
 
     @Test
+    void events_are_shown_although_the_rollout_has_ended_while_the_stream_was_lost(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ID;
+            us.answerOnce(EVENTS, 200, "id: 7.0\n\n")
+                    .answer(EVENTS, 200, moved("8.0", "paused") + moved("9.0", "aborted") + moved("10.0", "later"))
+                    .answerOnce(read, 200, "{\"rollout\": {\"state\": \"running\"}}")
+                    .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var said = new StringWriter();
+
+            Cli.run(said, "rollout", "watch", ID, "-o", "json", "--target", file.toString());
+
+            assertThat(said.toString()).containsSubsequence("running", "8.0", "9.0", "aborted", "aborted")
+                    .hasLineCount(4);
+        }
+    }
+
+    private static String moved(String id, String state) {
+        return """
+                id: %s
+                data: {"id": "%s", "type": "io.althing.rollout-moved.v1", "data": {"rollout": "%s", "state": "%s"}}
+
+                """.formatted(id, id, ID, state);
+    }
+
+    @Test
     void a_stream_that_ends_before_its_first_event_is_resumed_where_it_began(@TempDir Path dir) throws Exception {
         try (var us = new FakeRegion("us-east")) {
             String read = "GET /v1/rollouts/" + ID;
