@@ -85,6 +85,10 @@ class LogsCommandTest extends AlthingSetUp {
         append("us-east/node", line(1, "INFO", "first") + "Terminating due to java.lang.OutOfMemoryError");
 
         assertThat(logs("--level=error", "--since=1h")).singleElement().asString().contains("OutOfMemoryError");
+
+        append("eu-west/node", line(1, "INFO", "first") + "#\n# A fatal error has been detected by the Java Runtime");
+        append("eu-west/agent", line(1, "INFO", "first") + "#\n# There is insufficient memory for the Java Runtime");
+        assertThat(logs("--level=error", "--since=1h", "--regions=eu-west")).hasSize(2);
     }
 
     @Test
