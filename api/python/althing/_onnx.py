@@ -17,6 +17,17 @@ _DATATYPES = {
 }  # fmt: skip
 _VARINT, _BYTES = 0, 2
 _FIXED = {1: 8, 5: 4}
+# The messages that can name a file of weights, and which of their fields hold which of them.
+_PARTS = {
+    "model": {7: "graph", 20: "training", 25: "function"},
+    "training": {1: "graph", 2: "graph"},
+    "graph": {1: "node", 5: "tensor", 15: "sparse"},
+    "function": {7: "node", 11: "attribute"},
+    "node": {5: "attribute"},
+    "attribute": {5: "tensor", 6: "graph", 10: "tensor", 11: "graph", 22: "sparse", 23: "sparse"},
+    "sparse": {1: "tensor", 2: "tensor"},
+    "tensor": {13: "place"},
+}
 
 
 class Malformed(Exception):
@@ -69,6 +80,9 @@ class _Message:
         """Of a repeated integer field, packed or not."""
         return sum(1 if isinstance(each, int) else sum(b < 0x80 for b in each.raw()) for each in self._fields(number))
 
+    def mentions(self, word: bytes) -> bool:
+        return self._data.find(word, self._start, self._end) >= 0
+
     def raw(self) -> bytes:
         return self._data[self._start : self._end]
 
@@ -80,13 +94,23 @@ class Model:
     """Its methods raise `Malformed`."""
 
     def __init__(self, data: Buffer) -> None:
-        self._graph = _Message(data, 0, len(data)).one(7)
+        self._model = _Message(data, 0, len(data))
+        self._graph = self._model.one(7)
         if not self._graph.all(11) or not self._graph.all(12):
             raise Malformed
 
     def weight_files(self) -> list[str]:
-        entries = (entry for weights in self._graph.all(5) for entry in weights.all(13))
-        return sorted({entry.text(2) for entry in entries if entry.text(1) == "location"})
+        names = set()
+        unread = [("model", self._model)]
+        while unread:
+            kind, message = unread.pop()
+            if kind == "place":
+                if message.text(1) == "location":
+                    names.add(message.text(2))
+            # a forest's attributes have millions of fields
+            elif message.mentions(b"location"):
+                unread += [(part, each) for number, part in _PARTS[kind].items() for each in message.all(number)]
+        return sorted(names)
 
     def schema(self) -> Json:
         """As the gateway serves the model: with any number of rows, and ZipMap's maps as a table."""

@@ -149,6 +149,19 @@ class ClientTest(unittest.TestCase):
         (self.folder / weights.name).symlink_to(weights)
         self.assertRaises(althing.InvalidInput, self.client.register, self.model, "v2", self.folder / "model.onnx")
 
+    def test_weights_of_a_constant_or_a_branch_are_found(self):
+        def within(numbers, content):
+            for number in reversed(numbers):
+                content = bytes([number << 3 | 2, len(content)]) + content
+            return content
+
+        place = within([1], b"location") + within([2], b"apart.data")
+        # from the graph by node and attribute to a tensor, or to another graph's initializer
+        for path in ([7, 1, 5, 5, 13], [7, 1, 5, 6, 5, 13]):
+            with self.assertRaisesRegex(althing.InvalidInput, "keeps weights in 'apart.data'"):
+                graph = within(path[1:], place) + within([11], b"") + within([12], b"")
+                self.client.register(self.model, "v1", within(path[:1], graph), schema={"inputs": [], "outputs": []})
+
     def test_a_change_whose_answer_is_lost_takes_effect_once_at_the_next_region(self):
         self.client_of(self.nobody(), self.proxy(), US["api"]).create_model(self.model)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
