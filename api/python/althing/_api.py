@@ -9,7 +9,7 @@ from collections.abc import Callable
 
 from . import _values
 from ._cluster import Cluster
-from ._errors import InvalidInput, OutcomeUnknown, Unavailable, refusal
+from ._errors import InvalidInput, NotFound, NotNow, OutcomeUnknown, Unavailable, refusal
 from ._files import File
 from ._http import Answer, NotSent, Unanswered, Untrusted, exchange
 from ._records import Json
@@ -41,13 +41,19 @@ class Api:
         return self._in_turn(send, None)
 
     def post(self, path: str, body: Json, key: str | None) -> Json:
+        chosen = key is not None
         if key is None:
             key = str(uuid.uuid4())
         if not re.fullmatch(r"[!-~]+", key):
             raise InvalidInput(f"the key {key!r} must be of ASCII letters, digits and signs, without blanks")
         headers = {"Content-Type": "application/json", "Idempotency-Key": key}
         data = _values.encode(body)
-        return self._in_turn(lambda api, _: self._ask("POST", api + path, headers, data, _DEADLINE_SECONDS), key)
+        try:
+            return self._in_turn(lambda api, _: self._ask("POST", api + path, headers, data, _DEADLINE_SECONDS), key)
+        except (NotFound, NotNow) as error:
+            if chosen:
+                error.args = (f"{error}. The key {key!r} may repeat this answer for a day; try again with another",)
+            raise
 
     def upload(self, file: File) -> None:
         def send(api: str, _: bool) -> Answer:

@@ -123,6 +123,10 @@ class ClientTest(unittest.TestCase):
         self.client.create_model(self.model, if_missing=True)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
 
+    def test_a_refusal_says_that_a_chosen_key_repeats_it(self):
+        with self.assertRaisesRegex(althing.NotFound, "try again with another"):
+            self.client.start_rollout(self.model, "v1", key=self.model)
+
     def test_the_schema_is_the_one_that_the_command_line_registers(self):
         self.client.create_model(self.model)
         with self.assertWarnsRegex(UserWarning, "without examples"):
