@@ -190,7 +190,7 @@ class Client:
     ) -> Rollback:
         """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
         path = f"/v1/models/{_segment(model)}"
-        body = _given(reason=reason, version=version, to=to, regions=_regions(regions))
+        body = {**_values.texts(_given(version=version, to=to)), **_given(reason=reason, regions=_regions(regions))}
         # a read passes a partitioned region sooner than a change does
         self._api.get(path)
         raw = self._api.post(path + "/rollback", body, key)

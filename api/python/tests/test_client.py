@@ -108,10 +108,10 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.NotPermitted, "ALTHING_OPERATIONS_TOKEN"):
             self.client.send_labels(self.model, {"r-1": 1}, to=US["operations"], token=TOKENS["operator"])
 
-        self.client.register(self.model, "v2", CLASSIFIER.read_bytes(), examples=EXAMPLES)
-        rollout = self.client.start_rollout(self.model, "v2", regions=[US["region"]])
+        self.client.register(self.model, 2, CLASSIFIER.read_bytes(), examples=EXAMPLES)
+        rollout = self.client.start_rollout(self.model, 2, regions=[US["region"]])
         act("approver-1", self.client.rollout(rollout), "approve")
-        self.assertEqual("v2", self.client.rollback(self.model, "v2", reason="a doubt").version)
+        self.assertEqual("2", self.client.rollback(self.model, 2, reason="a doubt").version)
         with self.assertRaisesRegex(althing.RolloutFailed, "a doubt"):
             self.client.watch(rollout, timeout=90, progress=None)
 
