@@ -89,15 +89,22 @@ class BreakdownTest extends UsersStory {
         world.until("back", () -> world.serves(AP, World.V1));
     }
 
-    @Test
-    void a_short_monitoring_asks_at_its_end_although_a_step_was_waived() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_short_monitoring_asks_at_its_end_whatever_answer_a_step_had(boolean waived) {
         policy(QUARTER, "interval: 1s, minSampleSize: 100, maxDuration: 60s",
                 "{name: error_rate, kind: rate, bad: increase}", "monitoring: {holdback: 2, duration: 10s}");
         users.regulars = 100;
         RolloutId id = world.rollout(V2, AP);
         world.until("too few users", () -> world.state(id) == Rollout.State.PAUSED);
-        world.resumeWithoutEvidence(id);
+        if (waived) {
+            world.resumeWithoutEvidence(id);
+        } else {
+            users.regulars = 600;
+            world.resume(id);
+        }
         world.until("monitored", () -> world.state(id) == Rollout.State.MONITORING);
+        users.regulars = 100;
         world.passes(5_000);
         users.failing = 1;
         world.passes(8_000);

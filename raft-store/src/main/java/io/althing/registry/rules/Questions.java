@@ -29,13 +29,14 @@ public final class Questions {
 
     /** Whether the region has asked in its monitoring, and so has a version that fails. Only its own report or a person's word ends that one. */
     static boolean inMonitoring(RegistryState state, RegionRollout part) {
-        return part.phase() == RegionRollout.Phase.MONITORING
-                && of(state, part).filter(question -> question.step() == part.step()).isPresent();
+        return part.phase() == RegionRollout.Phase.MONITORING && of(state, part).isPresent();
     }
 
+    /** An answer to a step's question lasts into later steps, but not into the monitoring. */
     private static Optional<Question> of(RegistryState state, RegionRollout part) {
         return part.compares()
-                ? state.get(Table.QUESTIONS, Table.key(part.rollout(), part.region()))
+                ? state.get(Table.QUESTIONS, Table.key(part.rollout(), part.region())).filter(
+                        question -> part.phase() == RegionRollout.Phase.CANARY || question.step() == part.step())
                 : Optional.empty();
     }
 
