@@ -13,6 +13,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What "Freeze" in ROLLOUTS.md promises. */
 class FreezeStoryTest {
@@ -87,19 +89,20 @@ class FreezeStoryTest {
         assertThat(town.target(EU).stable()).contains(V1);
     }
 
-    private RolloutId frozenMonitoring(int approvals) {
+    private RolloutId monitoring(int approvals) {
         town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(500, 60_000))
                 .with(new RegionPolicy.Gates(approvals, 60_000, List.of())), g -> g);
         RolloutId id = town.rollout(V2, AP);
         town.promote(id, AP);
         town.confirmAll();
-        frozen(List.of(AP));
         return id;
     }
 
-    @Test
-    void a_holdback_keeps_its_version() {
-        RolloutId id = frozenMonitoring(0);
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void a_holdback_keeps_its_version(int approvals) {
+        RolloutId id = monitoring(approvals);
+        frozen(List.of(AP));
 
         assertThat(town.waits(id, AP)).contains("frozen");
         assertThat(town.refused(Town.agent(AP), new Command.ReportStepPassed(id, AP,
@@ -112,8 +115,9 @@ class FreezeStoryTest {
 
     @Test
     void the_next_rollouts_approval_ends_no_frozen_monitoring() {
-        frozenMonitoring(1);
+        monitoring(1);
         RolloutId next = town.requests(V3);
+        frozen(List.of(AP));
         assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()),
                 new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, ""))).asString()
                 .contains("would end the monitoring of v2");

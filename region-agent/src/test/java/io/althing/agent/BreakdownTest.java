@@ -9,6 +9,8 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,8 +85,10 @@ class BreakdownTest extends UsersStory {
     void neither_the_next_rollout_nor_a_hold_ends_a_monitoring_that_goes_on_measuring() {
         RolloutId id = breaksDown("blueGreen: {keep: 10s}");
         world.resume(id);
-        world.rollout(World.V3, AP);
-        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+        assertThat(world.asks(World.ADMIN, Optional.empty(),
+                new Command.RequestRollout(new RolloutId("01K" + "0".repeat(23)), World.DIGITS, World.V3, List.of(AP),
+                        "")))
+                .isFalse();
         world.does(World.ADMIN, new Command.HoldRegion(AP, "maintenance"));
         world.until("back", () -> world.serves(AP, World.V1));
     }

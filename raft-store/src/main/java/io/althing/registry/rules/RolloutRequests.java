@@ -251,7 +251,7 @@ final class RolloutRequests {
                 .map(region -> ModelPolicies.of(context.state(), policySet, region, command.model()).gates()).toList();
         Rollout.State first = Approvals.needed(gates) > 0 ? Rollout.State.AWAITING_APPROVAL : Rollout.State.RUNNING;
         Optional<Outcome> monitored = Succession.monitoringGoesOn(context, command.model());
-        if (first == Rollout.State.RUNNING && monitored.isPresent()) {
+        if (monitored.isPresent()) {
             return monitored.get();
         }
         var story = new PendingEvents(context);
