@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.plan.AnalysisState.Health;
 import io.althing.telemetry.Visits;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ final class Breakdown {
     private Optional<String> found = Optional.empty();
     /** The first check after a restart repeats earlier visits without their failures, so it ends no breakdown. */
     private boolean resumed;
+    private boolean judged;
 
     /** Goes on from what {@link #found} gave before a restart. */
     void resume(Optional<String> before) {
@@ -33,6 +35,7 @@ final class Breakdown {
                 ? Optional.of(
                         "the version failed for " + canary.failed() + " of its last " + taken(canary) + " users")
                 : found.filter(before -> resumed);
+        judged = !resumed;
         resumed = false;
         stable = Visits.Count.NONE;
         canary = Visits.Count.NONE;
@@ -45,6 +48,13 @@ final class Breakdown {
     /** Those for whom the version had room. One that hangs has room for few. */
     private static long taken(Visits.Count count) {
         return Math.max(count.failed(), count.arrivals() - count.unanswered());
+    }
+
+    Health health() {
+        if (found.isPresent()) {
+            return Health.BROKEN_DOWN;
+        }
+        return judged ? Health.ANSWERS : Health.UNKNOWN;
     }
 
     /** For people; empty if there is none. */

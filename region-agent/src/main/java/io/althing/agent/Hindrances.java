@@ -152,8 +152,8 @@ final class Hindrances {
                 .or(breakdown::found);
     }
 
-    boolean brokenDown() {
-        return breakdown.found().isPresent();
+    AnalysisState.Health health() {
+        return breakdown.health();
     }
 
     private Optional<ArmCounts> errorsOfStable(Check.Totals totals) {

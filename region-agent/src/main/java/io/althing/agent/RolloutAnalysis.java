@@ -328,7 +328,7 @@ final class RolloutAnalysis {
                 step < 0 || explored().isPresent() ? chosen : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
-                ofStep.filter(hindrances::bypassed).isPresent(), hindrances.brokenDown());
+                ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health());
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -5,6 +5,8 @@ import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Command;
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import java.io.IOException;
@@ -76,6 +78,26 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
+    void an_agent_that_takes_over_ends_the_monitoring_only_once_the_version_has_answered() throws IOException {
+        policy("blueGreen: {keep: 10s}", "interval: 1s, maxDuration: 60s",
+                "{name: error_rate, kind: rate, bad: increase}");
+        Station standby = standby();
+        standby.users().perTick = 0;
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(6);
+        users.failing = 1;
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        world.resume(id);
+        world.station(AP).down = true;
+        world.passes(20_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+
+        standby.users().perTick = 40;
+        world.passes(5_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
     void users_who_find_a_hanging_version_busy_do_not_hide_its_failures() {
         users.turnedAway = 0.8;
         breaksDown("blueGreen: {keep: 10s}");
@@ -113,6 +135,25 @@ class BreakdownTest extends UsersStory {
         users.failing = 1;
         world.passes(8_000);
         assertThat(world.rollout(id).why()).contains("the version failed for");
+    }
+
+    @Test
+    void a_freeze_puts_off_the_end_of_a_monitoring_but_not_its_question() {
+        policy("blueGreen: {keep: 10s}", BRISK, "{name: error_rate, kind: rate, bad: increase}");
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(6);
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(15),
+                List.of(), List.of(), "weekend"));
+        users.failing = 1;
+        world.passes(7_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+
+        users.failing = 0;
+        world.resume(id);
+        world.passes(7_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+        world.passes(3_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
     @Test

@@ -178,14 +178,16 @@ final class AnalysisPlan {
 
     /** The version has all traffic and was compared with the one before for as long as the policy wants. */
     private static List<AgentAction> monitored(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        boolean over = monitoringMayEnd(now, part) && state.result() != AnalysisState.AnalysisResult.ROLLBACK
+        boolean over = monitoringIsDue(now, part) && state.result() != AnalysisState.AnalysisResult.ROLLBACK
                 && !FindingPlan.untold(part, state)
                 && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
         if (over && keepsPrevious(part, state)) {
             return stops(part.policy()) ? FindingPlan.tell(now, part, Finding.INCONCLUSIVE, state.words()) : List.of();
         }
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
-        return over
+        // the breakdown that the region asked about may have been seen by an agent that is gone
+        boolean unproven = part.extendedUntil().isPresent() && state.health() == AnalysisState.Health.UNKNOWN;
+        return over && !unproven && part.frozen().isEmpty()
                 ? report(now, part, part.policy().steps().size(),
                         new RegionEvidence(check, state.evidence().rollback(), state.evidence().promote(),
                                 state.evidence().metrics()),
@@ -195,12 +197,16 @@ final class AnalysisPlan {
 
     /** Whether the monitoring goes on, since the previous version answers for one that has broken down. A person may pass it like a step. */
     static boolean keepsPrevious(RegionView.Part part, AnalysisState state) {
-        return state.brokenDown() && part.part().passed() < part.part().step();
+        return state.health() == AnalysisState.Health.BROKEN_DOWN && part.part().passed() < part.part().step();
     }
 
     static boolean monitoringMayEnd(AgentPlan.Situation now, RegionView.Part part) {
+        return monitoringIsDue(now, part) && part.frozen().isEmpty();
+    }
+
+    private static boolean monitoringIsDue(AgentPlan.Situation now, RegionView.Part part) {
         return part.part().phase() == RegionRollout.Phase.MONITORING && !now.halted(part.rollout())
-                && part.frozen().isEmpty() && served(now, part, monitoringMillis(part));
+                && served(now, part, monitoringMillis(part));
     }
 
     private static long monitoringMillis(RegionView.Part part) {

@@ -28,13 +28,12 @@ import java.util.Map;
  * @param unseen for how much of {@code stepLasted} one of the versions had been without users at the last check
  * @param visitors whether any user came since the agent started, even one who could not be counted
  * @param bypassed whether this step has had checks, and no user of the agent in them, whatever a metrics server has counted
- * @param brokenDown whether the canary fails for most of its latest users, new or not
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
         RegionEvidence evidence, AnalysisResult result, String words, long stepCanary, long stepStable,
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
         AnalysisResult early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
-        Visitors visitors, boolean bypassed, boolean brokenDown) {
+        Visitors visitors, boolean bypassed, Health health) {
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
@@ -43,7 +42,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
             RegionEvidence evidence, AnalysisResult result, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, result, words, stepCanary, stepStable, false,
                 "", weightBasisPoints, Map.of(), false, result, Duration.ZERO, Duration.ZERO, Duration.ZERO,
-                Duration.ZERO, Visitors.UNKNOWN, false, false);
+                Duration.ZERO, Visitors.UNKNOWN, false, Health.UNKNOWN);
     }
 
     /** Whether any metric has evidence of a user, in whichever step. */
@@ -72,12 +71,18 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     AnalysisState extended() {
         return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, words, stepCanary,
                 stepStable, minor, figures, chosen, signals, signalsDue, early, lasted, stepLasted, watchedEarlier,
-                unseen, visitors, bypassed, brokenDown);
+                unseen, visitors, bypassed, health);
     }
 
     /** Only an agent whose gateway splits the traffic knows that there were none. */
     public enum Visitors {
         SOME, NONE, UNKNOWN
+    }
+
+    /** Whether the canary fails for most of its latest users, new or not. */
+    public enum Health {
+        /** It has had too few users since the agent started. */
+        UNKNOWN, ANSWERS, BROKEN_DOWN
     }
 
     /** What the last verdict was. */
