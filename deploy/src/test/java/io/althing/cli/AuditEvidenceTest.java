@@ -144,6 +144,31 @@ class AuditEvidenceTest {
     }
 
     @Test
+    void a_refill_passes_over_the_region_that_lacks_the_entries() throws IOException {
+        publish(entries(300, "digits"), home.resolve("long"), REGIONS);
+        try (Site lacking = new Site(home.resolve("long")); Site whole = new Site(home.resolve("long"))) {
+            lacking.server().createContext("/audit/tile/entries/000", exchange -> {
+                try (exchange) {
+                    exchange.getResponseHeaders().set("Content-Type", "application/problem+json");
+                    exchange.getResponseHeaders().set("Althing-Region", "eu-west");
+                    exchange.sendResponseHeaders(503, -1);
+                }
+            });
+            new Endpoints("test", List.of(endpoint("eu-west", lacking), endpoint("us-east", whole)), Optional.empty(),
+                    Optional.empty()).write(home.resolve("endpoints.json"));
+            assertThat(run("archive", "refill", at("cold"), "--entries=256", "--via=eu-west"))
+                    .isEqualTo(ExitCode.UNREACHABLE);
+            assertThat(run("archive", "refill", at("cold"), "--entries=256")).as(said.toString()).isZero();
+        }
+        assertThat(said.toString()).contains("eu-west cannot be read", "the oldest 256 entries of us-east");
+    }
+
+    private static Endpoints.RegionEndpoint endpoint(String region, Site site) {
+        URI api = URI.create(site.address());
+        return new Endpoints.RegionEndpoint(region, api, api, Optional.empty(), 0, 0);
+    }
+
+    @Test
     void a_backup_that_a_node_breaks_off_points_to_its_cold_store_and_not_to_a_lost_majority() throws IOException {
         try (Site site = new Site(home.resolve("log"))) {
             site.server().createContext("/v1/cluster/state", exchange -> {

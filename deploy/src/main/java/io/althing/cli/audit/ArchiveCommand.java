@@ -154,7 +154,7 @@ final class ArchiveCommand {
         @Override
         public Integer call() {
             Optional<Long> known = entries.or(this::moved);
-            return logs.log(cluster).whenVerified(log -> {
+            return logs.whenAnyVerified(cluster, log -> {
                 long size = log.reader().read(log.checkpoint()).head().size();
                 long wanted = known.orElse(size);
                 if (wanted < 0 || wanted > size) {

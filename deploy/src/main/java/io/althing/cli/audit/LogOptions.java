@@ -9,6 +9,7 @@ import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
+import io.althing.client.ExitCode;
 import io.althing.client.PatientTiles;
 import io.althing.client.UserError;
 import io.althing.web.Http;
@@ -20,10 +21,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -96,6 +99,27 @@ final class LogOptions {
     /** One log: the named one, or that of the region that has most entries. */
     Log log(ClusterOptions cluster) {
         return longest(logs(cluster));
+    }
+
+    /** Like {@link Log#whenVerified} for the longest log that can be read to its end. */
+    <T> T whenAnyVerified(ClusterOptions cluster, Log.Use<T> use) {
+        List<Log> left = new ArrayList<>(logs(cluster));
+        var read = new AtomicBoolean();
+        while (true) {
+            Log log = longest(left);
+            left.remove(log);
+            try {
+                return log.whenVerified(verified -> {
+                    read.set(true);
+                    return use.of(verified);
+                });
+            } catch (UserError e) {
+                if (read.get() || left.isEmpty() || e.exitCode() != ExitCode.UNREACHABLE) {
+                    throw e;
+                }
+                cluster.progress("warning: " + e.text() + "; asking another region");
+            }
+        }
     }
 
     /** A region that is cut off still answers, with an old log. If none answers, the first, whose failure is then told. */
