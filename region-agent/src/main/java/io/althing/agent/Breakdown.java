@@ -10,6 +10,7 @@ import java.util.Optional;
  */
 final class Breakdown {
     private static final int FEW = 10;
+    private static final double MOST = 0.5;
 
     private Visits.Count stable = Visits.Count.NONE;
     private Visits.Count canary = Visits.Count.NONE;
@@ -27,18 +28,24 @@ final class Breakdown {
     /** Takes in a check; those with few users are joined. */
     void check(Visits visits) {
         stable = stable.plus(visits.stable());
-        canary = canary.plus(visits.canary());
+        canary = canary.plus(withoutOutage(visits.canary()));
         if (canary.failed() < FEW && taken(canary) - canary.failed() < FEW) {
             return;
         }
-        found = share(canary) > Math.max(0.5, 2 * share(stable))
+        found = share(canary) > Math.max(MOST, 2 * share(stable))
                 ? Optional.of(
                         "the version failed for " + canary.failed() + " of its last " + taken(canary) + " users")
-                : found.filter(before -> resumed);
+                : found.filter(before -> resumed || share(canary) > MOST);
         judged = !resumed;
         resumed = false;
         stable = Visits.Count.NONE;
         canary = Visits.Count.NONE;
+    }
+
+    /** Without the users whom stable did not answer either. In a monitoring it has too few users of its own to show an outage of both. */
+    private static Visits.Count withoutOutage(Visits.Count canary) {
+        return new Visits.Count(canary.arrivals() - canary.lost(), canary.unanswered(), 0, 0,
+                canary.failed() - canary.lost(), 0);
     }
 
     private static double share(Visits.Count count) {

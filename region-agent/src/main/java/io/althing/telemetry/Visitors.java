@@ -13,6 +13,7 @@ final class Visitors {
     private long replaced;
     private long excused;
     private long failed;
+    private long lost;
 
     synchronized void came(RequestOutcome request, boolean byOther) {
         long id = LongSet.hash(request.unit()) | 1;
@@ -26,7 +27,10 @@ final class Visitors {
         unanswered += request.counts() && !leftOnlyVersion(request) ? 0 : 1;
         replaced += byOther ? 1 : 0;
         excused += request.failed() && !request.counts() ? 1 : 0;
-        failed += request.failed() && request.counts() ? 1 : 0;
+        if (request.failed() && request.counts()) {
+            failed++;
+            lost += request.servedBy().isEmpty() && request.part().share().isPresent() ? 1 : 0;
+        }
     }
 
     /** After a rollback nothing else shows such users. Beside a canary they are {@link Leavers}. */
@@ -35,13 +39,14 @@ final class Visitors {
     }
 
     synchronized Visits.Count drain() {
-        var count = new Visits.Count(arrivals, unanswered, replaced, excused, failed);
+        var count = new Visits.Count(arrivals, unanswered, replaced, excused, failed, lost);
         seen.clear();
         arrivals = 0;
         unanswered = 0;
         replaced = 0;
         excused = 0;
         failed = 0;
+        lost = 0;
         return count;
     }
 }

@@ -40,13 +40,14 @@ public record Visits(Count stable, Count canary, Count canaryInStep, Count canar
      * @param replaced how many count although they had the other version's answer, since their own was late or failed
      * @param excused how many of the unanswered their version failed while the other had trouble, too
      * @param failed how many their version failed, and is to blame for it; a restart forgets them
+     * @param lost how many of those had no version's answer from the agent's gateway
      */
-    public record Count(long arrivals, long unanswered, long replaced, long excused, long failed) {
+    public record Count(long arrivals, long unanswered, long replaced, long excused, long failed, long lost) {
         public static final Count NONE = new Count(0, 0);
 
         /** A count that does not tell for whom the version is to blame. */
         public Count(long arrivals, long unanswered, long replaced, long excused) {
-            this(arrivals, unanswered, replaced, excused, 0);
+            this(arrivals, unanswered, replaced, excused, 0, 0);
         }
 
         /** A count in which no answer was late or failed. */
@@ -56,7 +57,7 @@ public record Visits(Count stable, Count canary, Count canaryInStep, Count canar
 
         public Count plus(Count other) {
             return new Count(arrivals + other.arrivals, Math.max(0, unanswered + other.unanswered),
-                    replaced + other.replaced, excused + other.excused, failed + other.failed);
+                    replaced + other.replaced, excused + other.excused, failed + other.failed, lost + other.lost);
         }
     }
 

@@ -157,6 +157,27 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
+    void an_outage_of_both_versions_is_no_breakdown() {
+        policy("blueGreen: {keep: 10s}", BRISK + ", onInconclusive: rollback",
+                "{name: error_rate, kind: rate, bad: increase}");
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(6);
+        users.outage = true;
+        world.passes(7_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void an_outage_of_both_versions_ends_no_breakdown() {
+        world.resume(breaksDown(steps("{setWeight: 50}, {pause: {duration: 10s}}")));
+        users.outage = true;
+        world.passes(5_000);
+        users.outage = false;
+        world.passes(5_000);
+        assertThat(world.serves(AP, V2)).isFalse();
+    }
+
+    @Test
     void blue_green_keeps_the_previous_version_until_a_person_gives_it_up() {
         RolloutId id = breaksDown("blueGreen: {keep: 10s}");
         world.resume(id);

@@ -31,6 +31,8 @@ final class Users {
     double failing;
     double turnedAway;
     double unlabelled;
+    /** Whether both versions fail every request. */
+    boolean outage;
     boolean labelsOfAnotherKind;
     String otherLabel = "cat";
     /** The share who buy, by the version whose answer they got. */
@@ -82,12 +84,12 @@ final class Users {
         boolean copied = choice.cause() == TrafficSplit.Cause.MIRRORED;
         VersionId version = copied ? split.canary().orElseThrow().version() : choice.version();
         boolean away = hits(version, turnedAway);
-        boolean failed = !away && hits(version, failing);
+        boolean failed = outage || (!away && hits(version, failing));
         telemetry
                 .arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout),
                         Optional.of(copied ? Arm.CANARY : choice.arm())))
                 .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed, 2_000_000,
-                        Optional.of(version),
+                        Optional.of(version).filter(answers -> !outage),
                         failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), RequestMetrics.NONE,
                         new RequestOutcome.Part(!away, 0, split.canary())));
         prometheus.filter(server -> !away)

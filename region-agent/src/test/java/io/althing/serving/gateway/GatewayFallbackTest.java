@@ -83,6 +83,7 @@ class GatewayFallbackTest {
         assertThat(answer.statusCode()).isEqualTo(500);
         assertThat(answer.body()).contains("output 'output' is no number (NaN or Infinity) at position");
         assertThat(bed.seen().getLast().request().failed()).isTrue();
+        assertThat(bed.seen().getLast().request().servedBy()).isEmpty();
     }
 
     @Test
