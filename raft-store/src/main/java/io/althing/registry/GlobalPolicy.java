@@ -16,8 +16,6 @@ public record GlobalPolicy(List<List<Region>> waves, Barrier barrier, long bakeM
         QuorumRule policyQuorum, RollbackVoteRules rollbackVote, String owner, long regionLostAfterMillis) {
     /** Five minutes. */
     public static final long REGION_LOST_AFTER = 300_000;
-    /** How many rollouts may run at once where no file says it. */
-    public static final int CONCURRENT_ROLLOUTS = 100;
 
     public GlobalPolicy {
         waves = waves.stream().map(List::copyOf).toList();

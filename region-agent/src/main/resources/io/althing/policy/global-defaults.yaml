@@ -2,7 +2,7 @@
 spec:
   barrier: waves
   bakeTime: 0s
-  maxConcurrentRollouts: 100
+  maxConcurrentRollouts: 4
   policyQuorum: majority
   regionLostAfter: 5m
   rollbackVote:

@@ -5,7 +5,6 @@ import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
-import io.althing.registry.GlobalPolicy;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
@@ -27,6 +26,9 @@ import java.util.Set;
 
 /** Asking for a rollout. */
 final class RolloutRequests {
+    /** So many may run before any policies are agreed. Only first versions can then, and no agent analyses those. */
+    private static final int FIRST_VERSIONS = 100;
+
     private RolloutRequests() {}
 
     static Outcome request(DecisionContext context, Command.RequestRollout command) {
@@ -195,7 +197,7 @@ final class RolloutRequests {
                 .count();
         long active = context.policyState().active();
         int most = active == 0 && context.follows(FeatureLevel.FREEZES)
-                ? GlobalPolicy.CONCURRENT_ROLLOUTS
+                ? FIRST_VERSIONS
                 : Policies.global(context.state(), active).maxConcurrentRollouts();
         String remedy = context.follows(FeatureLevel.FREEZES)
                 ? "; wait for one of `althing rollout list --active`, or raise maxConcurrentRollouts"
