@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -143,5 +144,9 @@ class FreezeStoryTest {
         FreezeRollouts own = freeze(List.of(EU), "digits");
         town.does(limited, own);
         town.does(limited, new UnfreezeRollouts(own.freeze(), List.of(), ""));
+
+        IntStream.range(0, 60).forEach(i -> town.asks(limited, Optional.empty(), freeze(List.of(EU), "digits")));
+        assertThat(town.refused(limited, freeze(List.of(EU), "digits")).detail()).contains("there are 50 freezes");
+        frozen(List.of());
     }
 }

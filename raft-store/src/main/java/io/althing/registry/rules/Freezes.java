@@ -65,9 +65,11 @@ final class Freezes {
             return Optional
                     .of(DecisionContext.invalid("reason", "", "say why; everybody whose rollout waits reads it"));
         }
-        if (Freeze.active(context.state(), now).size() >= MOST) {
+        // tokens with limits leave room for a freeze of everything
+        int active = Freeze.active(context.state(), now).size();
+        if (active >= (context.actor().limits().isPresent() ? MOST / 2 : MOST)) {
             return Optional.of(DecisionContext.notNow("too-many-freezes",
-                    "there are " + MOST + " freezes; lift one, and name several models in one freeze"));
+                    "there are " + active + " freezes; lift one, and name several models in one freeze"));
         }
         List<Region> regions = Regions.all(context.state());
         return command.regions().stream().filter(region -> !regions.contains(region)).findFirst()
