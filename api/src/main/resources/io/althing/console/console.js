@@ -197,6 +197,7 @@ async function send() {
     reopen();
     fault.textContent = failure(answer, said, sent.unsettled);
     sent.unsettled ||= leavesOpen(answer, said);
+    if (said?.rule === 'rolled-back-already' && !JSON.parse(body).version) offerServed(said.detail);
   } else if (post.endsWith('/rollback')) {
     await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);
   } else if (post.endsWith('/abort')) {
@@ -205,6 +206,17 @@ async function send() {
     finish();
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
   }
+}
+
+// The node takes back no second version unless it is named. Asking anew empties the reason, so pressing twice does not name it either.
+function offerServed(refusal) {
+  const buttons = content.querySelectorAll('td [data-post$="/rollback"]');
+  const only = buttons.length === 1 && JSON.parse(buttons[0].dataset.body).version;
+  const offered = only && !refusal.includes(` ${only} is already`);
+  if (offered) ask(buttons[0]);
+  dialog.querySelector('#ask-fault').textContent = refusal.replace(/(\. If another version does harm|; to take ).*|$/, offered
+    ? `. Regions serve ${only}: if that does harm too, say why and press "Roll back"`
+    : '. If another version does harm, cancel and press "Roll back" beside it');
 }
 
 // Closing the dialog does not take the request back, so whoever did must still learn what came of it.

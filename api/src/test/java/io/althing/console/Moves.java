@@ -12,6 +12,7 @@ import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
@@ -37,6 +38,17 @@ final class Moves {
         for (Region place : Town.REGIONS.stream().sorted(Comparator.comparing(Town.EU::equals)).toList()) {
             region.propose(Town.CONTROLLER, new Command.Tick(2_000));
             moved(region, rollout, place, 4);
+        }
+    }
+
+    /** Takes the version through all steps in a region that serves another. */
+    static void replace(TestRegion region, VersionId version, Region place) {
+        String id = rollOut(region, version, "[\"" + place + "\"]", place, 0).replaceFirst(".*/", "");
+        for (int step : List.of(0, 2)) {
+            Collections.nCopies(4, new Command.Tick(500)).forEach(tick -> region.propose(Town.CONTROLLER, tick));
+            region.propose(Town.agent(place), new Command.ReportStepPassed(new RolloutId(id), place, step,
+                    Papers.evidence(step + 1, 0), true, Town.signed(place)));
+            moved(region, id, place, step + 2);
         }
     }
 

@@ -100,6 +100,45 @@ class RollbackDialogTest {
         assertThat(browser.text()).contains("v3 is rolled back in ap-south. If another version does harm");
     }
 
+    private void v2FollowsV1AndV3FollowsV2() {
+        Moves.replace(region, Town.V2, Town.EU);
+        Moves.register(region, Town.V3);
+        Moves.replace(region, Town.V3, Town.EU);
+    }
+
+    private void v3IsRolledBack() {
+        region.as(Town.OPERATOR).post("/v1/models/digits/rollback", "{\"reason\": \"harm\"}");
+        Moves.confirm(region, Town.EU);
+    }
+
+    @Test
+    void once_the_newest_version_is_gone_the_served_one_is_named_and_needs_its_own_reason() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        v3IsRolledBack();
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        browser.value(CONFIRM);
+        browser.await(ANSWERED);
+        assertThat(browser.value("ask.innerText").asText())
+                .contains("v3 is already rolled back", "stops serving v2").doesNotContain("althing rollback");
+        assertThat(browser.value("ask.querySelector('form').checkValidity()").asBoolean()).isFalse();
+
+        browser.type("#ask-words", "v2 is wrong, too");
+        browser.value(CONFIRM);
+        browser.await("ask.innerText.includes('v2 is rolled back in eu-west')");
+        assertThat(serves(Town.EU, Town.V1)).isTrue();
+    }
+
+    @Test
+    void whoever_is_second_to_roll_a_version_back_is_offered_no_other() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        v3IsRolledBack();
+        browser.value(CONFIRM);
+        browser.await(ANSWERED);
+        assertThat(browser.value("ask.innerText").asText()).doesNotContain("stops serving")
+                .contains("v3 is already rolled back", "press \"Roll back\" beside");
+    }
+
     @ParameterizedTest
     @CsvSource({"true, Emergency rollback", "true, Roll back", "false, Emergency rollback"})
     void an_operator_of_one_region_rolls_back_there(boolean ofModel, String button) throws Exception {
