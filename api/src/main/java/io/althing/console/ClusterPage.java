@@ -65,9 +65,13 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
     /** @param agents what the regions' agents said of late */
     static ClusterPage of(RegistryState state, StoreStatus status, NodeWatch.Round round, List<JsonNode> agents,
             PageLayout layout) {
+        List<Genesis.Member> members = state.all(Table.MEMBERS, "");
+        List<URI> known = members.stream()
+                .flatMap(member -> Stream.ofNullable(round.heard().get(member.node().value())))
+                .flatMap(heard -> heard.address().stream()).toList();
         return new ClusterPage(layout, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), status,
                 FeatureLevel.agreed(state),
-                state.all(Table.MEMBERS, "").stream().map(member -> node(member, part(member, status), round)).toList(),
+                members.stream().map(member -> node(member, part(member, status), round, known)).toList(),
                 state.all(Table.REGIONS, "").stream().map(region -> place(state, region, agents)).toList());
     }
 
@@ -79,12 +83,12 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 .map(one -> one.voter() ? "voter" : "learner").orElse("not a member now");
     }
 
-    private static Node node(Genesis.Member member, String part, NodeWatch.Round round) {
+    /** @param known where members have answered; the address of a removed node may be its successor's */
+    private static Node node(Genesis.Member member, String part, NodeWatch.Round round, List<URI> known) {
         Optional<NodeWatch.Heard> heard = Optional.ofNullable(round.heard().get(member.node().value()));
         if (heard.isPresent() && round.at().equals(Optional.of(heard.get().at()))) {
             return answering(member, part, heard.get().report(), round);
         }
-        List<URI> known = round.heard().values().stream().flatMap(other -> other.address().stream()).toList();
         String faults = round.faults().entrySet().stream()
                 .filter(fault -> heard.flatMap(NodeWatch.Heard::address).equals(Optional.of(fault.getKey()))
                         || !known.contains(fault.getKey()))

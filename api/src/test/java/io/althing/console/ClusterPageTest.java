@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.http.Anonymous;
 import io.althing.http.Settings;
 import io.althing.page.Page;
+import io.althing.registry.Command;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Table;
@@ -65,6 +66,14 @@ class ClusterPageTest extends OverviewSetUp {
                     "unknown");
             assertThat(Page.of("console/cluster.jte", page))
                     .contains("does not answer</span> since <time datetime=\"2026-01-01T12:00:00Z\"");
+
+            Genesis.Member old = page.nodes().get(1).member();
+            town.does(Town.ADMIN, new Command.RecordMembership(old.node(), old.region(), old.peer(),
+                    Command.MembershipChange.REMOVED, ""));
+            town.does(Town.ADMIN, new Command.RecordMembership(new NodeId("eu-2"), old.region(), old.peer(),
+                    Command.MembershipChange.LEARNER_ADDED, ""));
+            assertThat(page(status, watch.ask().join()).nodes().getFirst().state())
+                    .as("its successor at the same address").isEqualTo("does not answer");
         }
     }
 
