@@ -78,7 +78,8 @@ public record VersionsPage(PageLayout layout, ModelName model, List<Column> colu
                 return "";
             }
             BigDecimal by = numbers.getLast().subtract(numbers.getFirst());
-            return (by.signum() > 0 ? "+" : "") + by.round(new MathContext(6)).stripTrailingZeros().toPlainString();
+            var digits = new MathContext(Math.max(6, by.precision() - by.scale()));
+            return (by.signum() > 0 ? "+" : "") + by.round(digits).stripTrailingZeros().toPlainString();
         }
     }
 

@@ -62,6 +62,12 @@ class VersionsPageTest {
     }
 
     @Test
+    void a_difference_keeps_all_its_whole_digits() {
+        assertThat(new VersionsPage.Fact("rows", List.of("1234567", "2469135")).change()).isEqualTo("+1234568");
+        assertThat(new VersionsPage.Fact("auc", List.of("0.5", "0.376543211")).change()).isEqualTo("-0.123457");
+    }
+
+    @Test
     void a_name_that_is_no_version_is_said_beside_the_form() {
         assertThat(page("/console/models/digits/compare?a=v1&b=v%2F9")).contains("digits has no version v/9.",
                 ">Compare<");
