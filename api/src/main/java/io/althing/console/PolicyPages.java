@@ -44,7 +44,7 @@ final class PolicyPages {
         });
         pages.page(routes, "/console/policies/compare", context -> {
             long to = number(context, "b").orElse(-1L);
-            long from = number(context, "a").orElse(to - 1);
+            long from = number(context, "a").orElse(Math.max(0, to - 1));
             return new Draft<>("policySets", "Policy sets", "policies",
                     (state, layout) -> Optional.of(PolicySetsPage.between(state, from, to, language, layout)),
                     page -> page.told(log, store));
