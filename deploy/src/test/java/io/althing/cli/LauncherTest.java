@@ -267,7 +267,8 @@ class LauncherTest {
         for (String file : List.of(".mvn/a", "LICENSE", "README.md", "CHANGELOG.md", "SECURITY.md", "ARCHITECTURE.md",
                 "CONTRIBUTING.md", "build/sbom", "docs/a page.md", "docs/deleted.md", "deploy/policies/a",
                 "deploy/monitoring/a", "deploy/systemd/a", "deploy/compose/compose.yaml", "deploy/helm/a",
-                "deploy/image/Dockerfile", "deploy/release/LGPL-2.1.txt",
+                "deploy/image/Dockerfile", "deploy/release/LGPL-2.1.txt", "api/python/pyproject.toml",
+                "api/python/althing/a",
                 "deploy/src/main/resources/io/althing/demo/digits/README.md")) {
             write(file, "");
         }
