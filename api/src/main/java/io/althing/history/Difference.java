@@ -10,6 +10,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,9 +27,10 @@ public record Difference(VersionId before, List<FieldChange> changes) {
         changes = List.copyOf(changes);
     }
 
-    /** Between a rollout's version and the one that its regions served before; empty if they served none. */
+    /** Between a rollout's version and the one that its regions served before, preferably a region that has begun; empty if they served none. */
     public static Optional<Difference> of(RegistryState state, Rollout rollout) {
-        return state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream().map(RegionRollout::previous)
+        return state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                .sorted(Comparator.comparing(part -> part.step() < 0)).map(RegionRollout::previous)
                 .flatMap(Optional::stream).filter(before -> !before.equals(rollout.version())).findFirst()
                 .flatMap(before -> version(state, rollout, before).flatMap(old -> version(state, rollout,
                         rollout.version()).map(fresh -> between(old, fresh))));

@@ -6,6 +6,7 @@ import io.althing.page.FieldChange;
 import io.althing.registry.Command;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import java.time.Instant;
@@ -22,6 +23,18 @@ class DifferenceTest {
                 Optional.empty(), new TreeMap<>(parameters));
         return new ModelVersion(like.model(), new VersionId(version), "", like.artifacts(), like.ioSchema(), lineage,
                 new TreeMap<>(), List.of(), true, Optional.empty(), Instant.EPOCH, 1);
+    }
+
+    @Test
+    void the_version_before_is_that_of_a_region_that_has_begun() {
+        Town town = Town.serving();
+        RolloutId earlier = town.rollout(Town.V2, Town.US);
+        town.promote(earlier, Town.US);
+        town.confirmAll();
+        RolloutId id = town.rollout(Town.V3);
+        town.advance(id, Town.US);
+
+        assertThat(Difference.of(town.state(), town.rollout(id))).map(Difference::before).contains(Town.V2);
     }
 
     @Test
