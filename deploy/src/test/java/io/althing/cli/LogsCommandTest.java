@@ -92,6 +92,15 @@ class LogsCommandTest extends AlthingSetUp {
     }
 
     @Test
+    void lines_before_the_first_time_of_a_file_get_that_time() throws IOException {
+        append("us-east/node", "Picked up JAVA_TOOL_OPTIONS\nalthing: port in use\n" + line(2, "INFO", "started"));
+        append("eu-west/node", line(1, "INFO", "before") + line(3, "INFO", "after"));
+
+        assertThat(logs("--since=2020-01-31")).hasSize(5);
+        assertThat(out.toString()).containsSubsequence("before", "02.000Z WARN", "02.000Z ERROR", "started", "after");
+    }
+
+    @Test
     void mistakes_are_named() throws IOException {
         assertThat(run("logs")).isEqualTo(2);
         writeLogs();

@@ -8,15 +8,19 @@ import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 
 /** The entries of one process's log, in the order in which they were written. One thread. */
 final class ProcessLog implements Closeable {
     private final String name;
     private final Path path;
     private final GrowingFile file;
+    /** Several only at the file's beginning, until an entry tells the time. */
+    private final Queue<LogEntry> ahead = new ArrayDeque<>();
     private Optional<String> unread = Optional.empty();
     private Optional<LogEntry> unreadEntry = Optional.empty();
     private Instant time = Instant.EPOCH;
@@ -40,10 +44,10 @@ final class ProcessLog implements Closeable {
      */
     Optional<LogEntry> next() throws InterruptedException {
         try {
-            if (unread.isEmpty() && !advance()) {
-                return Optional.empty();
+            while ((ahead.isEmpty() || time.equals(Instant.EPOCH)) && (unread.isPresent() || advance())) {
+                ahead.add(entry());
             }
-            return Optional.of(entry());
+            return Optional.ofNullable(ahead.poll()).map(entry -> entry.with(time, entry.more()));
         } catch (ClosedByInterruptException e) {
             throw (InterruptedException) new InterruptedException().initCause(e);
         } catch (IOException e) {
