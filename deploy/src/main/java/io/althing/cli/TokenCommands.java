@@ -103,7 +103,7 @@ final class TokenCommands {
                 // the token in use goes last, since nothing can be revoked with it afterwards
                 .sorted(Comparator.comparing(token -> token.path("ofThisRequest").asBoolean())).toList();
         if (found.isEmpty()) {
-            throw new UserError(ExitCode.USAGE,
+            throw UserError.notFound(ExitCode.USAGE,
                     "'" + which + "' has no token that all nodes know; `althing token list` shows who has");
         }
         ArrayNode revoked = JsonNodes.mapper().createArrayNode();

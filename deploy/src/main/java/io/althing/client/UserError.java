@@ -29,7 +29,12 @@ public class UserError extends RuntimeException {
 
     /** Something that the command names is not in the cluster. */
     public static UserError notFound(String message) {
-        return new UserError(ExitCode.REFUSED, ErrorKind.NOT_FOUND, message);
+        return notFound(ExitCode.REFUSED, message);
+    }
+
+    /** @param exitCode for a script that has not asked for detailed ones */
+    public static UserError notFound(int exitCode, String message) {
+        return new UserError(exitCode, ErrorKind.NOT_FOUND, message);
     }
 
     /** A mistake on the command line or in a file it names. */

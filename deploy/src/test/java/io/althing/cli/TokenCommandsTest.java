@@ -81,6 +81,12 @@ class TokenCommandsTest {
     }
 
     @Test
+    void somebody_without_a_token_is_not_found() {
+        assertThat(run("token", "revoke", "nobody")).isEqualTo(ExitCode.USAGE);
+        assertThat(run("token", "revoke", "nobody", "--detailed-exit-codes")).isEqualTo(ExitCode.NOT_FOUND);
+    }
+
+    @Test
     void a_blank_after_a_comma_is_no_part_of_a_models_name() {
         run("token", "issue", "ben", "--role=operator", "--models=digits, fraud-*");
 
