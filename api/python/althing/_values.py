@@ -11,6 +11,9 @@ from ._errors import InvalidInput
 
 def plain(value: Any) -> Any:
     """Arrays, series and tables as lists, row by row, and their scalars as Python's."""
+    # scikit-learn's encoders have a class, such as numpy.float64, as a parameter
+    if isinstance(value, type):
+        return value
     if hasattr(value, "tolist"):
         return value.tolist()
     if hasattr(value, "to_numpy"):

@@ -133,6 +133,12 @@ class ClientTest(unittest.TestCase):
             version = self.client.register(self.model, "v1", CLASSIFIER, wait=False)
         self.assertEqual([[-1], [-1, 3]], [output["shape"] for output in version.schema["outputs"]])
 
+    def test_a_parameter_may_be_a_class_of_arrays(self):
+        self.client.create_model(self.model)
+        lineage = {"parameters": {"dtype": array.array}}
+        version = self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES, lineage=lineage, wait=False)
+        self.assertEqual({"dtype": str(array.array)}, version.lineage["parameters"])
+
     def test_wrong_files_and_examples_are_refused_before_anything_is_sent(self):
         register = self.client_of(self.nobody()).register
         with self.assertRaisesRegex(althing.InvalidInput, "no ONNX model"):
