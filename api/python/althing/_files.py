@@ -114,6 +114,9 @@ def of_examples(examples: Mapping[str, Any], schema: Json) -> File:
     counts = [(name, len(rows)) for side in sides.values() for name, rows in side.items()]
     if len({count for _, count in counts}) > 1:
         raise InvalidInput(f"the examples have different numbers of rows, {counts}; give one row for each example")
+    for each in schema["inputs"]:
+        if each.get("datatype") not in ("BOOL", "BYTES"):
+            sides["inputs"][each["name"]] = _values.numbers(sides["inputs"][each["name"]])
     data = _values.encode(sides)
     if len(data) > _LARGEST_EXAMPLES:
         raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")

@@ -21,6 +21,14 @@ def plain(value: Any) -> Any:
     return value
 
 
+def numbers(rows: Any) -> Any:
+    """With booleans as 0 and 1."""
+    rows = plain(rows)
+    if isinstance(rows, (list, tuple)):
+        return [each if type(each) is float else numbers(each) for each in rows]
+    return int(rows) if isinstance(rows, bool) else rows
+
+
 def encode(value: Any) -> bytes:
     """NaN stays NaN, which examples may hold."""
     return json.dumps(value, default=_converted, separators=(",", ":")).encode()

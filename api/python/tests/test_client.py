@@ -139,6 +139,14 @@ class ClientTest(unittest.TestCase):
         version = self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES, lineage=lineage, wait=False)
         self.assertEqual({"dtype": str(array.array)}, version.lineage["parameters"])
 
+    def test_booleans_in_numeric_inputs_are_sent_as_numbers(self):
+        self.client.create_model(self.model)
+        files = []
+        for version, row in enumerate([[0.5, True, False, 2], [0.5, 1, 0, 2]]):
+            examples = {"inputs": [row], "outputs": [0]}
+            files.append(self.client.register(self.model, version, CLASSIFIER, examples=examples, wait=False).raw["artifacts"])
+        self.assertEqual(*files)
+
     def test_wrong_files_and_examples_are_refused_before_anything_is_sent(self):
         register = self.client_of(self.nobody()).register
         with self.assertRaisesRegex(althing.InvalidInput, "no ONNX model"):
