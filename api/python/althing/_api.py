@@ -84,8 +84,7 @@ class Api:
                     answer = send(self._cluster.apis[region].rstrip("/"), first)
                 except NotSent as error:
                     causes[region] = str(error)
-                    # a cluster that has never answered is most likely not running
-                    worth_repeating |= self.region is not None and not isinstance(error, Untrusted)
+                    worth_repeating |= not isinstance(error, Untrusted)
                     continue
                 except Unanswered as error:
                     causes[region] = str(error)

@@ -7,6 +7,7 @@ import socket
 import ssl
 import tempfile
 import threading
+import time
 import unittest
 import urllib.error
 import urllib.request
@@ -66,10 +67,10 @@ class ClientTest(unittest.TestCase):
         self.addCleanup(folder.cleanup)
         self.folder = Path(folder.name)
 
-    def client_of(self, *apis, authorities=AUTHORITIES):
+    def client_of(self, *apis, authorities=AUTHORITIES, patience=0):
         regions = [{"region": f"r{place}", "api": api} for place, api in enumerate(apis)]
         (self.folder / "endpoints.json").write_text(json.dumps({"regions": regions, "authorities": str(authorities)}))
-        return althing.Client(self.folder, token=TOKENS["operator"], patience=0)
+        return althing.Client(self.folder, token=TOKENS["operator"], patience=patience)
 
     def proxy(self):
         server = HTTPServer(("127.0.0.1", 0), LosesAnswers)
@@ -191,8 +192,10 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
 
     def test_a_change_that_reached_nobody_has_changed_nothing(self):
+        start = time.monotonic()
         with self.assertRaisesRegex(althing.Unavailable, "(?s)nothing was changed.*nobody listens"):
-            self.client_of(self.nobody()).create_model(self.model)
+            self.client_of(self.nobody(), patience=0.25).create_model(self.model)
+        self.assertGreaterEqual(time.monotonic() - start, 0.25)
 
     def test_a_node_is_not_trusted_without_its_authority(self):
         of_another_node = HOME / ENDPOINTS["regions"][1]["region"] / "tls/node.pem"
