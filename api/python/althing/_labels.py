@@ -44,6 +44,8 @@ def _items(labels: Any) -> list[dict[str, Any]]:
     if hasattr(labels, "columns"):
         return list(labels.to_dict("records"))
     if hasattr(labels, "items"):
+        if "requestId" in labels or "unit" in labels:
+            return [dict(labels.items())]
         return [{"requestId": request, "label": label} for request, label in labels.items()]
     items = list(labels)
     if not all(isinstance(item, dict) for item in items):

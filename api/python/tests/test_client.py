@@ -106,6 +106,8 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(200, http(f"{US['gateway']}/v2/models/{self.model}/infer", request, {})[0])
         statuses = self.client.send_labels(self.model, {"r-1": 1, "r-2": 0}, to=US["region"])
         self.assertEqual((1, 1), (statuses["joined"], statuses["unknown"]))
+        statuses = self.client.send_labels(self.model, {"requestId": "r-1", "label": 1}, to=US["region"])
+        self.assertEqual((1, 0), (statuses["duplicate"], statuses["unknown"]))
         with self.assertRaisesRegex(althing.NotPermitted, "ALTHING_OPERATIONS_TOKEN"):
             self.client.send_labels(self.model, {"r-1": 1}, to=US["operations"], token=TOKENS["operator"])
 
