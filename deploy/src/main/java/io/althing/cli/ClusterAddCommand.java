@@ -1,7 +1,6 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.local.ClusterHome;
 import io.althing.local.NewMachine;
@@ -29,7 +28,7 @@ final class ClusterAddCommand extends JoiningCommand {
         var members = new Members(cluster, "admin");
         Optional<JsonNode> known = members.find("/v1/regions/" + region);
         if (known.isEmpty()) {
-            throw new UserError(ExitCode.REFUSED,
+            throw UserError.notFound(
                     "there is no region " + region + "; to open it: althing region add " + region + " --node " + node);
         }
         boolean alone = known.get().path("nodes").valueStream()

@@ -59,7 +59,7 @@ final class RegionRemoveCommand extends GuidedCommand {
         if (known.isPresent()) {
             leave(members, known.get());
         } else if ((!Files.exists(key) && !Files.exists(retired)) || ClusterHome.isTaken(region)) {
-            throw new UserError(ExitCode.REFUSED,
+            throw UserError.notFound(
                     "there is no region " + region + "; `althing region list` shows them");
         }
         // before anything that waits or may be refused: `region add` would take the keys of the retired machines for the new region's

@@ -88,6 +88,12 @@ class RegionChangesTest {
     }
 
     @Test
+    void an_unknown_region_is_not_found() {
+        assertThat(ask("region remove mars --reason over -o json")).contains("\"kind\":\"not-found\"");
+        assertThat(ask("cluster add one.mars@127.0.0.1:7700 -o json")).contains("\"kind\":\"not-found\"");
+    }
+
+    @Test
     void a_former_key_of_the_log_is_no_key_of_a_region() throws Exception {
         new TrustChange(home.path()).write(new TrustChange.Step.ReplaceLog());
 
