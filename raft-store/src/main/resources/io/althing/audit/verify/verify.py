@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Recomputes an audit log from its entries and compares it with its checkpoint. Needs Python 3 and nothing else.
+"""Recomputes an audit log from its entries and compares it with its checkpoint and entries.jsonl. Needs Python 3 and nothing else.
 
 usage: verify.py DIR        DIR holds checkpoint and tile/entries
 """
@@ -51,9 +51,24 @@ def root(leaves):
     return top
 
 
+def exported(entries, lines):
+    """Counts the lines, which must be in the log's order. One whose entry is not canonical JSON has no field "entry"."""
+    count, line = 0, lines.readline()
+    for index, entry in enumerate(entries):
+        start = b'{"bytes":"%s",' % base64.b64encode(entry)
+        end = b'"index":%d,"leafHash":"%s"}' % (index, leaf(entry).hex().encode())
+        if line.rstrip(b"\r\n") in (start + b'"entry":' + entry + b"," + end, start + end):
+            count, line = count + 1, lines.readline()
+    if line:
+        sys.exit("WRONG: line %d of entries.jsonl is not the log's entry, or is out of order" % (count + 1))
+    return count
+
+
 log = pathlib.Path(sys.argv[1])
 origin, size, claimed = (log / "checkpoint").read_text("utf-8").split("\n")[:3]
 computed = base64.b64encode(root(leaf(entry) for entry in entries(log, int(size)))).decode()
 if computed != claimed:
     sys.exit("WRONG: the %s entries lead to root %s, the checkpoint says %s" % (size, computed, claimed))
-print("ok: the %s entries of %s lead to the checkpoint's root %s" % (size, origin, claimed))
+export = log / "entries.jsonl"
+count = exported(entries(log, int(size)), export.open("rb")) if export.exists() else 0
+print("ok: the %s entries of %s lead to the checkpoint's root %s; entries.jsonl has %d of them" % (size, origin, claimed, count))

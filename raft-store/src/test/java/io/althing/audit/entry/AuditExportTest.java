@@ -134,6 +134,12 @@ class AuditExportTest {
         new AuditBundle(published(), Keys.twoOfThree(), EntryFilter.ALL).write(bundle);
         assertThat(run(bundle, "/usr/bin/python3", "verify.py", "."))
                 .startsWith("ok: the 301 entries of audit.althing.example/log");
+        Path export = bundle.resolve("entries.jsonl");
+        List<String> lines = Files.readAllLines(export);
+        Files.write(export, List.of(lines.get(3), lines.get(300)));
+        assertThat(run(bundle, "/usr/bin/python3", "verify.py", ".")).contains("entries.jsonl has 2 of them");
+        Files.write(export, List.of(lines.get(3), lines.get(4).replace("u-17", "u-18"), lines.get(300)));
+        assertThat(run(bundle, "/usr/bin/python3", "verify.py", ".")).startsWith("WRONG: line 2 of entries.jsonl");
         Path entries = bundle.resolve("tile/entries/000");
         byte[] bytes = Files.readAllBytes(entries);
         bytes[40] ^= 1;
