@@ -128,13 +128,7 @@ class AuditEvidenceTest {
     void a_refill_via_a_region_that_has_moved_nothing_is_enough_for_those_that_have() throws IOException {
         publish(entries(300, "digits"), home.resolve("long"), REGIONS);
         try (Site site = new Site(home.resolve("long"))) {
-            site.server().createContext("/v1/audit/archive", exchange -> {
-                try (exchange) {
-                    exchange.getResponseHeaders().set("Content-Type", "application/json");
-                    exchange.sendResponseHeaders(200, 0);
-                    exchange.getResponseBody().write("{\"entries\":300,\"cold\":0}".getBytes(StandardCharsets.UTF_8));
-                }
-            });
+            answerArchive(site, "{\"entries\":300,\"cold\":0}");
             URI api = URI.create(site.address());
             new Endpoints("test", List.of(new Endpoints.RegionEndpoint("eu-west", api, api, Optional.empty(), 0, 0)),
                     Optional.empty(), Optional.empty()).write(home.resolve("endpoints.json"));
@@ -161,6 +155,28 @@ class AuditEvidenceTest {
             assertThat(run("archive", "refill", at("cold"), "--entries=256")).as(said.toString()).isZero();
         }
         assertThat(said.toString()).contains("eu-west cannot be read", "the oldest 256 entries of us-east");
+    }
+
+    @Test
+    void a_refill_from_a_log_that_is_shorter_than_what_was_moved_fails() throws IOException {
+        publish(entries(300, "digits"), home.resolve("long"), REGIONS);
+        try (Site moved = new Site(home.resolve("log")); Site behind = new Site(home.resolve("long"))) {
+            answerArchive(moved, "{\"entries\":600,\"cold\":512}");
+            new Endpoints("test", List.of(endpoint("eu-west", moved), endpoint("us-east", behind)), Optional.empty(),
+                    Optional.empty()).write(home.resolve("endpoints.json"));
+            assertThat(run("archive", "refill", at("cold"))).isEqualTo(ExitCode.UNREACHABLE);
+        }
+        assertThat(said.toString()).contains("a region has moved 512 entries").doesNotContain("--entries 512");
+    }
+
+    private static void answerArchive(Site site, String json) {
+        site.server().createContext("/v1/audit/archive", exchange -> {
+            try (exchange) {
+                exchange.getResponseHeaders().set("Content-Type", "application/json");
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(json.getBytes(StandardCharsets.UTF_8));
+            }
+        });
     }
 
     private static Endpoints.RegionEndpoint endpoint(String region, Site site) {

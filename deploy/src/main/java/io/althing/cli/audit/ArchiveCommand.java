@@ -153,9 +153,15 @@ final class ArchiveCommand {
 
         @Override
         public Integer call() {
-            Optional<Long> known = entries.or(this::moved);
+            var most = new AtomicLong();
+            Optional<Long> known = entries.or(() -> moved(most));
             return logs.whenAnyVerified(cluster, log -> {
                 long size = log.reader().read(log.checkpoint()).head().size();
+                if (size < most.get()) {
+                    throw new UserError(ExitCode.UNREACHABLE,
+                            "a region has moved " + most + " entries, but the checkpoint of " + log.name()
+                                    + " covers only " + size + "; repeat this when it has caught up");
+                }
                 long wanted = known.orElse(size);
                 if (wanted < 0 || wanted > size) {
                     throw UserError.usage("--entries " + wanted + ": the log has " + size);
@@ -174,15 +180,18 @@ final class ArchiveCommand {
             });
         }
 
-        /** Empty if a region does not say, or is not asked. */
-        private Optional<Long> moved() {
+        /**
+         * Empty if a region does not say, or is not asked.
+         *
+         * @param most raised to what each region that answers has moved
+         */
+        private Optional<Long> moved(AtomicLong most) {
             if (logs.elsewhere()) {
                 throw UserError.usage("say with --entries N how many of the oldest entries the store is to hold");
             }
             if (cluster.asksOneRegion()) {
                 return Optional.empty();
             }
-            var most = new AtomicLong();
             int exit = Failing.inTurn(cluster, cluster.reader(),
                     place -> most.accumulateAndGet(standing(cluster, place).path("cold").asLong(), Math::max));
             return exit == ExitCode.OK ? Optional.of(most.get()) : Optional.empty();
