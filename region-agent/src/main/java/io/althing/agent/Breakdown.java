@@ -11,6 +11,7 @@ import java.util.Optional;
 final class Breakdown {
     private static final int FEW = 10;
     private static final double MOST = 0.5;
+    private static final double NEARLY_ALL = 0.9;
 
     private Visits.Count stable = Visits.Count.NONE;
     private Visits.Count canary = Visits.Count.NONE;
@@ -28,24 +29,35 @@ final class Breakdown {
     /** Takes in a check; those with few users are joined. */
     void check(Visits visits) {
         stable = stable.plus(visits.stable());
-        canary = canary.plus(withoutOutage(visits.canary()));
-        if (canary.failed() < FEW && taken(canary) - canary.failed() < FEW) {
+        canary = canary.plus(visits.canary());
+        long replaced = canary.failed() - canary.lost();
+        if (replaced < FEW && answered(canary) < FEW) {
             return;
         }
-        found = share(canary) > Math.max(MOST, 2 * share(stable))
+        boolean answers = share(canary) <= MOST;
+        found = failsAlone(replaced)
                 ? Optional.of(
                         "the version failed for " + canary.failed() + " of its last " + taken(canary) + " users")
-                : found.filter(before -> resumed || share(canary) > MOST);
-        judged = !resumed;
+                : found.filter(before -> resumed || !answers);
+        judged = !resumed && answers;
         resumed = false;
         stable = Visits.Count.NONE;
         canary = Visits.Count.NONE;
     }
 
-    /** Without the users whom stable did not answer either. In a monitoring it has too few users of its own to show an outage of both. */
-    private static Visits.Count withoutOutage(Visits.Count canary) {
-        return new Visits.Count(canary.arrivals() - canary.lost(), canary.unanswered(), 0, 0,
-                canary.failed() - canary.lost(), 0);
+    /**
+     * In a monitoring stable has too few users of its own to show trouble of both versions. Two that fail equally often give it at most a quarter of
+     * the canary's users, and fewer than half of those who get an answer.
+     *
+     * @param replaced for how many users stable answered in place of the failing canary
+     */
+    private boolean failsAlone(long replaced) {
+        double ofAnswered = (double) replaced / (replaced + answered(canary));
+        return (replaced > MOST * taken(canary) || ofAnswered > NEARLY_ALL) && ofAnswered > 2 * share(stable);
+    }
+
+    private static long answered(Visits.Count count) {
+        return taken(count) - count.failed();
     }
 
     private static double share(Visits.Count count) {

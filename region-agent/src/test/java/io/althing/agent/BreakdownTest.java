@@ -156,25 +156,48 @@ class BreakdownTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
-    @Test
-    void an_outage_of_both_versions_is_no_breakdown() {
+    @ParameterizedTest
+    @ValueSource(doubles = {0.6, 0.8, 0.9, 1})
+    void an_outage_of_both_versions_is_no_breakdown(double share) {
         policy("blueGreen: {keep: 10s}", BRISK + ", onInconclusive: rollback",
                 "{name: error_rate, kind: rate, bad: increase}");
         users.regulars = 100;
         RolloutId id = rollsOutFor(6);
-        users.outage = true;
-        world.passes(7_000);
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(30),
+                List.of(), List.of(), "weekend"));
+        users.outage = share;
+        world.passes(33_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
     @Test
     void an_outage_of_both_versions_ends_no_breakdown() {
         world.resume(breaksDown(steps("{setWeight: 50}, {pause: {duration: 10s}}")));
-        users.outage = true;
+        users.outage = 1;
         world.passes(5_000);
-        users.outage = false;
+        users.outage = 0;
         world.passes(5_000);
         assertThat(world.serves(AP, V2)).isFalse();
+    }
+
+    @Test
+    void a_breakdown_lasts_while_the_version_fails_for_most_users_whoever_answers_them() {
+        world.resume(breaksDown("blueGreen: {keep: 10s}"));
+        users.outage = 0.7;
+        users.failing = 0.3;
+        world.passes(10_000);
+        assertThat(world.serves(AP, V2)).isFalse();
+    }
+
+    @Test
+    void a_version_that_answers_nobody_has_broken_down_although_the_previous_one_fails_often() {
+        policy("blueGreen: {keep: 10s}", BRISK, "{name: error_rate, kind: rate, bad: increase}");
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(6);
+        users.outage = 0.7;
+        users.failing = 1;
+        world.passes(7_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
     }
 
     @Test

@@ -31,8 +31,8 @@ final class Users {
     double failing;
     double turnedAway;
     double unlabelled;
-    /** Whether both versions fail every request. */
-    boolean outage;
+    /** The share of requests that each version fails, whatever the other does with them. */
+    double outage;
     boolean labelsOfAnotherKind;
     String otherLabel = "cat";
     /** The share who buy, by the version whose answer they got. */
@@ -84,12 +84,14 @@ final class Users {
         boolean copied = choice.cause() == TrafficSplit.Cause.MIRRORED;
         VersionId version = copied ? split.canary().orElseThrow().version() : choice.version();
         boolean away = hits(version, turnedAway);
-        boolean failed = outage || (!away && hits(version, failing));
+        boolean down = meetsOutage();
+        boolean failed = down || (!away && hits(version, failing));
+        boolean lost = version.equals(V1) ? down : failed && meetsOutage();
         telemetry
                 .arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout),
                         Optional.of(copied ? Arm.CANARY : choice.arm())))
                 .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed, 2_000_000,
-                        Optional.of(version).filter(answers -> !outage),
+                        Optional.of(version).filter(answers -> !lost),
                         failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), RequestMetrics.NONE,
                         new RequestOutcome.Part(!away, 0, split.canary())));
         prometheus.filter(server -> !away)
@@ -97,6 +99,10 @@ final class Users {
         double bought = random.nextDouble() < buying.getOrDefault(choice.version(), 0.0) ? 1 : 0;
         telemetry.label(new FeedbackSink.Feedback(DIGITS, new FeedbackSink.Key.ByRequest(id), label(version),
                 Map.of("bought", bought)));
+    }
+
+    private boolean meetsOutage() {
+        return outage > 0 && random.nextDouble() < outage;
     }
 
     private Optional<String> label(VersionId version) {
