@@ -19,6 +19,7 @@ final class Breakdown {
     /** The first check after a restart repeats earlier visits without their failures, so it ends no breakdown. */
     private boolean resumed;
     private boolean judged;
+    private boolean silent;
 
     /** Goes on from what {@link #found} gave before a restart. */
     void resume(Optional<String> before) {
@@ -28,6 +29,7 @@ final class Breakdown {
 
     /** Takes in a check; those with few users are joined. */
     void check(Visits visits) {
+        silent = visits.canary().arrivals() > 0 && answered(visits.canary()) == 0;
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
         long replaced = canary.failed() - canary.lost();
@@ -72,6 +74,9 @@ final class Breakdown {
     Health health() {
         if (found.isPresent()) {
             return Health.BROKEN_DOWN;
+        }
+        if (silent) {
+            return Health.SILENT;
         }
         return judged ? Health.ANSWERS : Health.UNKNOWN;
     }

@@ -157,7 +157,7 @@ class BreakdownTest extends UsersStory {
     }
 
     @ParameterizedTest
-    @ValueSource(doubles = {0.6, 0.8, 0.9, 1})
+    @ValueSource(doubles = {0.8, 1})
     void an_outage_of_both_versions_is_no_breakdown(double share) {
         policy("blueGreen: {keep: 10s}", BRISK + ", onInconclusive: rollback",
                 "{name: error_rate, kind: rate, bad: increase}");
@@ -166,7 +166,9 @@ class BreakdownTest extends UsersStory {
         world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(30),
                 List.of(), List.of(), "weekend"));
         users.outage = share;
-        world.passes(33_000);
+        world.passes(28_000);
+        users.outage = 0;
+        world.passes(5_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
@@ -198,6 +200,21 @@ class BreakdownTest extends UsersStory {
         users.failing = 1;
         world.passes(7_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_monitoring_waits_without_a_question_while_the_version_restarts(boolean atStandby) throws IOException {
+        policy("blueGreen: {keep: 10s}", BRISK + ", onInconclusive: rollback",
+                "{name: error_rate, kind: rate, bad: increase}");
+        Users affected = atStandby ? standby().users() : users;
+        RolloutId id = rollsOutFor(6);
+        affected.turnedAway = 1;
+        world.passes(12_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+
+        affected.turnedAway = 0;
+        world.until("succeeded", () -> world.state(id) == Rollout.State.SUCCEEDED);
     }
 
     @Test

@@ -182,7 +182,9 @@ final class AnalysisPlan {
                 && !FindingPlan.untold(part, state)
                 && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
         if (over && keepsPrevious(part, state)) {
-            return stops(part.policy()) ? FindingPlan.tell(now, part, Finding.INCONCLUSIVE, state.words()) : List.of();
+            return stops(part.policy()) && state.health() == AnalysisState.Health.BROKEN_DOWN
+                    ? FindingPlan.tell(now, part, Finding.INCONCLUSIVE, state.words())
+                    : List.of();
         }
         long check = Math.max(state.evidence().check(), part.part().lastCheck() + 1);
         // the breakdown that the region asked about may have been seen by an agent that is gone
@@ -195,9 +197,10 @@ final class AnalysisPlan {
                 : List.of();
     }
 
-    /** Whether the monitoring goes on, since the previous version answers for one that has broken down. A person may pass it like a step. */
+    /** Whether the monitoring goes on, since the previous version answers for one that is silent or has broken down. A person may pass it like a step. */
     static boolean keepsPrevious(RegionView.Part part, AnalysisState state) {
-        return state.health() == AnalysisState.Health.BROKEN_DOWN && part.part().passed() < part.part().step();
+        return (state.health() == AnalysisState.Health.BROKEN_DOWN || state.health() == AnalysisState.Health.SILENT)
+                && part.part().passed() < part.part().step();
     }
 
     static boolean monitoringMayEnd(AgentPlan.Situation now, RegionView.Part part) {

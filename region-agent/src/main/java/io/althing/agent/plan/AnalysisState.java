@@ -82,7 +82,9 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     /** Whether the canary fails for most of its latest users, new or not. */
     public enum Health {
         /** It has had too few users since the agent started. */
-        UNKNOWN, ANSWERS, BROKEN_DOWN
+        UNKNOWN, ANSWERS,
+        /** It answered none of the last check's users, and may be blameless, as while its server restarts. */
+        SILENT, BROKEN_DOWN
     }
 
     /** What the last verdict was. */

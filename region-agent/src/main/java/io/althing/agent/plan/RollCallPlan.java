@@ -118,7 +118,7 @@ public final class RollCallPlan {
                 !analyses.isEmpty() && analyses.stream().allMatch(state -> unusedInStep(now, state)));
     }
 
-    /** After the steps, doubts keep the leader from voting for the version, but only a breakdown keeps it from ending a monitoring. */
+    /** After the steps, doubts keep the leader from voting for the version, but only a version that does not answer keeps it from ending a monitoring. */
     private static boolean doubts(AgentPlan.Situation now, RegionView.Part part) {
         Optional<AnalysisState> checked = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
                 .filter(state -> state.result() != AnalysisState.AnalysisResult.NONE);
