@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** The pages' style and programs, from this jar. Their addresses change with them, so that browsers may keep them. */
 public final class Assets {
     private static final Map<String, String> ADDRESSES = Stream
-            .of("console.css", "console.js", "forms.js", "files.js", "verify.js")
+            .of("console.css", "console.js", "signin.js", "forms.js", "files.js", "verify.js")
             .collect(Collectors.toMap(file -> file, file -> "/console/assets/" + file + "?"
                     + Sha256.of(Page.resource(Assets.class, file)).value().substring(0, 12)));
 

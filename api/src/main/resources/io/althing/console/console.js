@@ -111,11 +111,9 @@ async function show() {
   }
 }
 
-if (content) {
-  localize(content);
-  document.addEventListener('visibilitychange', show);
-  setInterval(show, PAUSE);
-}
+localize(content);
+document.addEventListener('visibilitychange', show);
+setInterval(show, PAUSE);
 
 // ---- buttons ----
 
@@ -368,31 +366,5 @@ document.addEventListener('click', async event => {
   }
 });
 // a key that is held would answer a question that nobody has read yet
-dialog?.addEventListener('keydown', event => { if (event.key === 'Enter' && event.repeat) event.preventDefault(); });
-dialog?.querySelector('form').addEventListener('submit', event => { event.preventDefault(); send(); });
-
-// ---- signing in ----
-
-const form = document.querySelector('#sign-in');
-
-// A link to a vote keeps its # on the way here.
-const place = () => location.hash.startsWith('#vote-') ? location.hash : '';
-
-async function signIn(token) {
-  // a header cannot hold these, so fetch would fail as if the node were away
-  if (/[^\0-\xff]/.test(token)) {
-    document.querySelector('#sign-in-fault').textContent = 'This has a character that no token has, perhaps a curly quote or an invisible one. Copy the token again';
-    return;
-  }
-  const answer = await fetch('/console/signin', {method: 'POST', headers: {Authorization: `Bearer ${token}`}}).catch(() => undefined);
-  if (answer?.ok) location.replace(form.dataset.next + place());
-  else document.querySelector('#sign-in-fault').textContent = await answer?.text() ?? 'This node does not answer; try again, or in the console of another region';
-}
-
-if (form) {
-  form.addEventListener('submit', event => { event.preventDefault(); signIn(document.querySelector('#token').value.trim()); });
-  // `althing up` prints an address with a token behind the #, which browsers keep to themselves
-  const byAddress = () => location.hash.length > 1 && !place() && signIn(location.hash.slice(1));
-  window.addEventListener('hashchange', byAddress);
-  byAddress();
-}
+dialog.addEventListener('keydown', event => { if (event.key === 'Enter' && event.repeat) event.preventDefault(); });
+dialog.querySelector('form').addEventListener('submit', event => { event.preventDefault(); send(); });

@@ -1,0 +1,22 @@
+// The sign-in page.
+const form = document.querySelector('#sign-in');
+
+// A link to a vote keeps its # on the way here.
+const place = () => location.hash.startsWith('#vote-') ? location.hash : '';
+
+async function signIn(token) {
+  // a header cannot hold these, so fetch would fail as if the node were away
+  if (/[^\0-\xff]/.test(token)) {
+    document.querySelector('#sign-in-fault').textContent = 'This has a character that no token has, perhaps a curly quote or an invisible one. Copy the token again';
+    return;
+  }
+  const answer = await fetch('/console/signin', {method: 'POST', headers: {Authorization: `Bearer ${token}`}}).catch(() => undefined);
+  if (answer?.ok) location.replace(form.dataset.next + place());
+  else document.querySelector('#sign-in-fault').textContent = await answer?.text() ?? 'This node does not answer; try again, or in the console of another region';
+}
+
+form.addEventListener('submit', event => { event.preventDefault(); signIn(document.querySelector('#token').value.trim()); });
+// `althing up` prints an address with a token behind the #, which browsers keep to themselves
+const byAddress = () => location.hash.length > 1 && !place() && signIn(location.hash.slice(1));
+window.addEventListener('hashchange', byAddress);
+byAddress();
