@@ -34,15 +34,24 @@ function patch(old, fresh) {
   });
 }
 
-// The node writes UTC, which stays beside the reader's time, since logs and commands have it.
+const written = at => at.toISOString().slice(0, 19).replace('T', ' ');
+const inZone = at => written(new Date(at - at.getTimezoneOffset() * 60_000));
+
+// The reader's time, and UTC beside it if that differs, since logs and commands have UTC.
+function times(at) {
+  const [local, utc] = [inZone(at), written(at)];
+  return local === utc ? [`${utc} UTC`] : [`${local} `, `(${local.startsWith(utc.slice(0, 10)) ? utc.slice(11) : utc} UTC)`];
+}
+
+// For a sentence, which needs no date for today.
+function when(at) {
+  return times(at).join('').replace(new RegExp(`^${inZone(new Date()).slice(0, 11)}`), '');
+}
+
 function localize(page) {
   for (const time of page.querySelectorAll('time')) {
-    const at = new Date(time.dateTime);
-    if (at.getTimezoneOffset() === 0) continue;
-    const local = new Date(at - at.getTimezoneOffset() * 60_000).toISOString();
-    const utc = document.createElement('small');
-    utc.textContent = `(${local.startsWith(time.dateTime.slice(0, 10)) ? time.textContent.slice(11) : time.textContent})`;
-    time.replaceChildren(`${local.slice(0, 10)} ${local.slice(11, 19)} `, utc);
+    const [local, utc] = times(new Date(time.dateTime));
+    if (utc) time.replaceChildren(local, Object.assign(document.createElement('small'), {textContent: utc}));
   }
 }
 
@@ -97,7 +106,7 @@ async function show() {
     answered = Date.now();
     silence.hidden = true;
   } catch {
-    const since = new Date(answered).toLocaleTimeString();
+    const since = when(new Date(answered));
     const words = refusal
       ? `This node has not renewed the page since ${since}, so what you see may be old. It says: `
       : `This node has not answered since ${since}. What you see may be old: open the console of another region.`;
@@ -337,7 +346,8 @@ function failure(answer, said, unsettled) {
     const cause = !answer ? 'This node does not answer' : answer.status === 504 ? 'No result came in time' : said?.detail ?? `The node answers ${answer.status}`;
     return `${cause}. The change ${doubt}. Press the button once more, or open the console of another region`;
   }
-  const words = REFUSALS[answer.status] ?? said?.detail ?? `The node answers ${answer.status}`;
+  const detail = said?.detail?.replace(/(?<=until )[\d-]{10}T[\d:.]+Z/g, time => Date.parse(time) ? when(new Date(time)) : time);
+  const words = REFUSALS[answer.status] ?? detail ?? `The node answers ${answer.status}`;
   const advice = answer.status >= 500 ? '. If it cannot wait, open the console of another region' : '';
   return (unsettled ? `Your earlier try ${doubt}. This one was refused: ` : '') + words + advice;
 }

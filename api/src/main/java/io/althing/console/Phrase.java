@@ -1,0 +1,30 @@
+package io.althing.console;
+
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A piece of one of the registry's sentences, which write the end of a freeze or a window in ISO 8601.
+ *
+ * @param time what the piece says, if it is such a time
+ */
+public record Phrase(String words, Optional<Instant> time) {
+    private static final Pattern TIME = Pattern.compile("(?<=until )[0-9-]{10}T[0-9:.]+Z");
+
+    /** The pieces, in their order. */
+    public static List<Phrase> of(String sentence) {
+        return Stream.of(TIME.splitWithDelimiters(sentence, 0)).map(piece -> new Phrase(piece, time(piece))).toList();
+    }
+
+    private static Optional<Instant> time(String piece) {
+        try {
+            return Optional.of(Instant.parse(piece));
+        } catch (DateTimeParseException words) {
+            return Optional.empty();
+        }
+    }
+}
