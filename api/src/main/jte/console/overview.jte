@@ -2,7 +2,7 @@
 @import io.althing.page.Words
 @param Overview page
 @template.console.layout(layout = page.layout(), content = @`
-<h1>Overview</h1>
+<div class="heading"><h1>Overview</h1><a class="button" href="/console/freeze">Freeze rollouts</a></div>
 @if(!page.needs().isEmpty())
 <section class="needs" aria-labelledby="needs"><h2 id="needs">Needs a person</h2>
 <ul>@for(var need : page.needs())<li><a href="${need.link()}">${need.words()}</a></li>@endfor</ul></section>

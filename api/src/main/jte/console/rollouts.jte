@@ -2,7 +2,7 @@
 @import io.althing.page.Words
 @param RolloutList page
 @template.console.layout(layout = page.layout(), content = @`
-<h1>Rollouts</h1>
+<div class="heading"><h1>Rollouts</h1><a class="button" href="/console/freeze">Freeze rollouts</a></div>
 <form class="search" role="search" action="/console/rollouts">
 <label>Search <input name="q" value="${page.search().text("q")}"></label>
 <label>Model, whole name <input name="model" value="${page.search().text("model")}"></label>

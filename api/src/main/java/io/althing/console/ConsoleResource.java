@@ -100,6 +100,8 @@ public final class ConsoleResource implements Resource {
                     (state, layout) -> RolloutRows.of(state, id).map(rows -> Map.entry(layout, rows)),
                     page -> postmortem(page.getKey(), page.getValue()));
         });
+        pages.page(routes, "/console/freeze", context -> new Draft<>("freeze", "Freeze rollouts", "rollouts",
+                (state, layout) -> Optional.of(FreezePage.of(state, layout)), UnaryOperator.identity()));
         bindModels(routes);
         policies.bind(routes, pages);
         pages.page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",

@@ -1,4 +1,4 @@
-// The forms that create a model, register a version and edit a policy.
+// The forms that create a model, register a version, begin a freeze and edit a policy.
 const form = document.querySelector('form.form');
 const fault = form.querySelector('[role=alert]');
 const field = name => form.elements[name].value.trim();
@@ -188,6 +188,36 @@ async function newVersion() {
   });
 }
 
+// ---- a freeze ----
+
+function newFreeze() {
+  const {until} = form.elements;
+  const inZone = at => new Date(at - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
+  const morning = days => (at => new Date(at.getFullYear(), at.getMonth(), at.getDate() + days, 9))(new Date());
+  const describe = () => {
+    const end = new Date(until.value);
+    const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+    form.querySelector('#until-note').textContent = `In your zone, ${zone}` + (isNaN(end) ? '.'
+      : `: a ${end.toLocaleDateString('en', {weekday: 'long'})}${end.getTimezoneOffset() ? `, ${end.toISOString().slice(0, 16).replace('T', ' ')} UTC` : ''}.`);
+  };
+  until.value = inZone(morning(1));
+  until.min = inZone(new Date(Date.now() + 60_000));
+  until.max = inZone(new Date(Date.now() + 366 * 86_400_000));
+  until.addEventListener('input', describe);
+  describe();
+  onSubmit(async () => {
+    const boxes = [...form.querySelectorAll('[name=region]')];
+    const regions = boxes.filter(box => box.checked).map(box => box.value);
+    const models = field('models').split(/[\s,]+/).filter(name => name);
+    // the node takes an empty list for all
+    if (!regions.length) throw new Error('Choose at least one region');
+    if (field('models') && !models.length) throw new Error('Name the models, or leave the field empty');
+    const all = form.dataset.everywhere === 'true' && regions.length === boxes.length;
+    await change('POST', '/v1/freezes', {until: new Date(until.value).toISOString(), reason: field('reason'), regions: all ? [] : regions, models});
+    return '/';
+  });
+}
+
 // ---- a policy ----
 
 function element(tag, className, ...content) {
@@ -275,4 +305,4 @@ function editPolicy() {
   recheck();
 }
 
-({'new-model': newModel, register: newVersion, policy: editPolicy})[form.getAttribute('id')]();
+({'new-model': newModel, register: newVersion, freeze: newFreeze, policy: editPolicy})[form.getAttribute('id')]();
