@@ -7,6 +7,7 @@ import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.FieldFault;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
@@ -26,10 +27,11 @@ import java.util.stream.Stream;
  * @param changes in what it differs from the active policy
  * @param proposal the body of the request that proposes it; empty unless it is a global policy without faults
  * @param proposed the digest of the text that was proposed last, by which the editor notices somebody else's change
+ * @param revision of the global file that was proposed last, for {@code If-Match}; 0 if there is none
  * @param typed the digest of the text that was checked
  */
 public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldChange> changes,
-        Optional<Command.ProposeGlobalPolicy> proposal, Optional<Sha256> proposed, Sha256 typed) {
+        Optional<Command.ProposeGlobalPolicy> proposal, Optional<Sha256> proposed, long revision, Sha256 typed) {
     public PolicyCheck {
         faults = List.copyOf(faults);
         warnings = List.copyOf(warnings);
@@ -53,7 +55,7 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                         .map(own -> "this is the file of " + own + "; write kind: RegionPolicy and metadata.region: "
                                 + own)
                         .orElse("this is the file of all regions; write kind: GlobalPolicy")));
-        return new PolicyCheck(faults, List.of(), List.of(), Optional.empty(), proposed, text.digest());
+        return new PolicyCheck(faults, List.of(), List.of(), Optional.empty(), proposed, active.revision(), text.digest());
     }
 
     private record Active(RegistryState state, PolicyLanguage language) {
@@ -64,7 +66,7 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                             .map(Active::words).toList(),
                     language.changes(Policies.global(state, set()), policy),
                     Optional.of(new Command.ProposeGlobalPolicy(policy, text)).filter(good -> own.isEmpty()), proposed,
-                    text.digest());
+                    revision(), text.digest());
         }
 
         PolicyCheck region(Reading.ForRegion read, Blob text, Optional<Sha256> proposed) {
@@ -83,7 +85,11 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                             + objection.bound()));
             return new PolicyCheck(List.of(),
                     Stream.of(conflicts, objections, read.doubts().stream()).flatMap(each -> each).distinct().toList(),
-                    changes, Optional.empty(), proposed, text.digest());
+                    changes, Optional.empty(), proposed, revision(), text.digest());
+        }
+
+        long revision() {
+            return state.get(Table.GLOBAL_POLICIES, Table.ONLY).map(GlobalPolicyFile::revision).orElse(0L);
         }
 
         private long set() {

@@ -9,6 +9,7 @@ const AGAIN = 'Press the button once more';
 
 function refusal(status, said) {
   if (status === 401) return new Error('Your sign-in has ended. Sign in again in another tab, and press the button once more');
+  if (status === 412) return new Error(`Somebody changed this a moment ago, so your change was not made. ${AGAIN} to check it again`);
   return new Error(said?.detail ?? `The node answers ${status}`);
 }
 
@@ -21,11 +22,11 @@ async function ask(method, path, body, headers) {
 
 let unsettled = {};
 
-// The same again after no answer is the same request, which takes effect once.
-async function change(method, path, body) {
+// The same again after no answer is the same request, with its first condition, and takes effect once.
+async function change(method, path, body, condition) {
   const text = JSON.stringify(body);
-  if (unsettled.text !== text) unsettled = {text, key: crypto.getRandomValues(new Uint32Array(4)).join('-')};
-  const {status, said} = await ask(method, path, body, {'Idempotency-Key': unsettled.key});
+  if (unsettled.text !== text) unsettled = {text, condition, key: crypto.getRandomValues(new Uint32Array(4)).join('-')};
+  const {status, said} = await ask(method, path, body, {'Idempotency-Key': unsettled.key, ...unsettled.condition});
   // a proxy's login page comes with 200, too
   if (status < 300 && said) return said;
   if (!(status >= 400) || (status >= 500 && !(said?.detail && [503, 507].includes(status)))) {
@@ -290,7 +291,7 @@ function editPolicy() {
     Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();
   });
   onSubmit(async () => {
-    const {proposal, proposed = ''} = await check();
+    const {proposal, proposed = '', revision} = await check();
     if (!proposal) throw new Error('Mend the faults first');
     if (proposed !== draft.base) {
       draft.base = proposed;
@@ -298,7 +299,7 @@ function editPolicy() {
       unsettled = {};
       throw new Error(`${CHANGED}. To replace it with yours, press the button once more`);
     }
-    await change('PUT', '/v1/policies/global', proposal);
+    await change('PUT', '/v1/policies/global', proposal, {'If-Match': `"${revision}"`});
     sessionStorage.removeItem(key);
     return '/console/policies';
   });

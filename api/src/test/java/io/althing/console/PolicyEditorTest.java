@@ -17,7 +17,7 @@ class PolicyEditorTest {
     private static final String WITHOUT_QUORUM = """
             window.proposals = 0;
             (real => window.fetch = async (path, request) => {
-              if (request.method === 'PUT') return Response.json({detail: `no quorum for try ${++proposals}`}, {status: 503});
+              if (request.method === 'PUT') return Response.json({detail: `no quorum for try ${++proposals} on ${request.headers['If-Match']}`}, {status: 503});
               const answer = await real(path, request);
               return request.method === 'POST' ? Response.json({...await answer.json(), proposal: {}}) : answer;
             })(fetch); true""";
@@ -47,6 +47,8 @@ class PolicyEditorTest {
             assertThat(browser.value(FAULT).asText()).contains("Another file was proposed");
             browser.press("Propose");
             browser.await(FAULT + ".includes('try 2')");
+            assertThat(browser.value(FAULT).asText())
+                    .contains("on " + region.as(Town.ADMIN).get("/v1/policies/global").etag());
         }
     }
 }

@@ -2,7 +2,11 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.codec.RecordJson;
 import io.althing.registry.Blob;
+import io.althing.registry.Command;
+import io.althing.registry.GlobalPolicy;
+import io.althing.registry.Papers;
 import io.althing.registry.Town;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
@@ -27,12 +31,30 @@ class CreateOnlyTest {
     }
 
     @Test
-    void a_request_that_may_only_create_replaces_no_policy_and_no_key() {
-        for (String path : List.of("/v1/policies/global", "/v1/policies/eu-west", "/v1/regions/eu-west/keys")) {
+    void a_request_that_may_only_create_replaces_no_policy_of_a_region_and_no_key() {
+        for (String path : List.of("/v1/policies/eu-west", "/v1/regions/eu-west/keys")) {
             Reply refused = creating().put(path, "{}");
             assertThat(refused.status()).as(refused.body()).isEqualTo(422);
             assertThat(refused.json().getString("field")).isEqualTo("If-None-Match");
         }
+    }
+
+    @Test
+    void the_global_policy_is_replaced_only_at_the_revision_that_a_condition_names() {
+        String path = "/v1/policies/global";
+        String other = proposal(Papers.global(GlobalPolicy.OnSilence.KEEP));
+        Reply first = creating().put(path, proposal(Papers.global()));
+        assertThat(first.status()).as(first.body()).isEqualTo(200);
+        assertThat(creating().put(path, other).status()).isEqualTo(412);
+
+        Ask seen = region.as(Town.ADMIN).with("If-Match", first.etag());
+        assertThat(seen.put(path, other).status()).isEqualTo(200);
+        assertThat(seen.put(path, proposal(Papers.global())).status()).isEqualTo(412);
+        assertThat(region.as(Town.ADMIN).put(path, proposal(Papers.global())).status()).isEqualTo(200);
+    }
+
+    private static String proposal(Command.ProposeGlobalPolicy command) {
+        return new String(new RecordJson().write(Command.ProposeGlobalPolicy.class, command), StandardCharsets.UTF_8);
     }
 
     @Test
