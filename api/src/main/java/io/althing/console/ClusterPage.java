@@ -12,6 +12,7 @@ import io.althing.store.StoreStatus;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 public record ClusterPage(PageLayout layout, String clusterId, StoreStatus status, int level, List<Node> nodes,
         List<Place> regions) {
     private static final long USUAL_SILENCE_MILLIS = 5_000;
+    private static final long GIB = 1L << 30;
 
     public ClusterPage {
         nodes = List.copyOf(nodes);
@@ -35,10 +37,14 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
      * @param style "good", "bad" or "doubtful", for its {@code state}
      * @param since when it answered last, or this node began to ask; empty while it answers
      * @param note why it is in that state
-     * @param lag how far it is behind the node that is furthest; empty unless it answers, as are {@code disk} and {@code certificateEnds}
+     * @param lag how far it is behind the node that is furthest; empty unless it answers, as is {@code disk}
+     * @param certificate of a node that does not answer, the last one that it named if that has expired
      */
     public record Node(Genesis.Member member, String part, String style, String state, Optional<Instant> since,
-            String note, String lag, String disk, Optional<Instant> certificateEnds) {}
+            String note, String lag, String disk, Optional<Certificate> certificate) {}
+
+    /** The certificate that a node shows to the others. */
+    public record Certificate(Instant ends, boolean expired) {}
 
     /**
      * A region.
@@ -100,7 +106,8 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
         }
         return new Node(member, part, "bad", "does not answer",
                 Optional.of(heard.map(NodeWatch.Heard::at).orElse(round.started())),
-                (heard.isEmpty() ? "or longer: this node started then. " : "") + faults, "", "", Optional.empty());
+                (heard.isEmpty() ? "or longer: this node started then. " : "") + faults, "", "",
+                heard.flatMap(last -> certificate(last.report(), round)).filter(Certificate::expired));
     }
 
     private static Node answering(Genesis.Member member, String part, NodeWatch.Report report, NodeWatch.Round round) {
@@ -112,8 +119,24 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 round.at().filter(at -> partitioned && !report.fenced())
                         .map(at -> at.minusMillis(report.leaderSilenceMillis())),
                 report.fenced() ? "its log says why" : "",
-                behind == 0 ? "none" : behind + (behind == 1 ? " log entry" : " log entries"), report.disk(),
-                Optional.of(report.certificateEnds()).filter(second -> second > 0).map(Instant::ofEpochSecond));
+                behind == 0 ? "none" : behind + (behind == 1 ? " log entry" : " log entries"), disk(report),
+                certificate(report, round));
+    }
+
+    private static String disk(NodeWatch.Report report) {
+        return report.diskSize() == 0
+                ? report.disk()
+                : (report.disk().equals("nearly full") ? "nearly full: " : "") + size(report.diskFree()) + " free of "
+                        + size(report.diskSize());
+    }
+
+    private static String size(long bytes) {
+        return bytes < GIB ? (bytes >> 20) + " MiB" : String.format(Locale.ROOT, "%.1f GiB", (double) bytes / GIB);
+    }
+
+    private static Optional<Certificate> certificate(NodeWatch.Report report, NodeWatch.Round round) {
+        return Optional.of(report.certificateEnds()).filter(second -> second > 0).map(Instant::ofEpochSecond)
+                .map(ends -> new Certificate(ends, round.at().filter(ends::isBefore).isPresent()));
     }
 
     private static Place place(RegistryState state, RegionRecord region, List<JsonNode> agents) {

@@ -52,15 +52,21 @@ final class NodeWatch implements AutoCloseable {
      * What a node says of itself.
      *
      * @param disk in words; empty if it does not say
+     * @param diskFree in bytes, as is {@code diskSize}; both 0 if it does not say
      * @param certificateEnds in seconds of the epoch; 0 if it has none, or does not say
      */
     public record Report(String node, long appliedIndex, long leaderSilenceMillis, boolean fenced, String disk,
-            long certificateEnds) {
+            long diskFree, long diskSize, long certificateEnds) {
         static Report of(StoreStatus status, MeterRegistry figures) {
             return new Report(status.node().value(), status.appliedIndex(), status.leaderSilence().toMillis(),
                     status.fenced(),
                     figure(figures, "althing.disk.low").map(low -> low > 0 ? "nearly full" : "has room").orElse(""),
-                    figure(figures, "althing.certificate.expiry").map(Double::longValue).orElse(0L));
+                    whole(figures, "althing.disk.free"), whole(figures, "althing.disk.size"),
+                    whole(figures, "althing.certificate.expiry"));
+        }
+
+        private static long whole(MeterRegistry figures, String name) {
+            return figure(figures, name).map(Double::longValue).orElse(0L);
         }
 
         private static Optional<Double> figure(MeterRegistry figures, String name) {
@@ -158,7 +164,7 @@ final class NodeWatch implements AutoCloseable {
         var said = new JsonObject(answer.body());
         return new Report(said.getString("node", ""), said.getLong("appliedIndex", 0L),
                 said.getLong("leaderSilenceMillis", 0L), said.getBoolean("fenced", false), said.getString("disk", ""),
-                said.getLong("certificateEnds", 0L));
+                said.getLong("diskFree", 0L), said.getLong("diskSize", 0L), said.getLong("certificateEnds", 0L));
     }
 
     private static String why(Throwable failure) {

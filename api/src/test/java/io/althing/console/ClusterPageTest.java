@@ -47,7 +47,8 @@ class ClusterPageTest extends OverviewSetUp {
             }
         }, Settings.on("127.0.0.1", 0).with(Anonymous.EVERYTHING));
         StoreStatus status = other.store().status();
-        var self = new NodeWatch.Report(members.getFirst().value(), 47, 0, false, "nearly full", 0);
+        var self = new NodeWatch.Report(members.getFirst().value(), 47, 0, false, "nearly full", 300L << 20, 20L << 30,
+                NOON.plusSeconds(60).getEpochSecond());
         try (var agents = new AgentPages(new Peers(List.of(other.base()), Optional.empty(), Optional.empty()),
                 now::get);
                 NodeWatch watch = agents.nodes(() -> self)) {
@@ -57,7 +58,8 @@ class ClusterPageTest extends OverviewSetUp {
                         .filter(each -> each.faults().isEmpty()).findFirst().orElseThrow();
                 assertThat(page(status, round).nodes())
                         .extracting(node -> node.state() + "/" + node.lag() + "/" + node.disk())
-                        .containsExactly("up/none/nearly full", "up/7 log entries/", "unknown//");
+                        .containsExactly("up/none/nearly full: 300 MiB free of 20.0 GiB", "up/7 log entries/", "unknown//");
+                assertThat(Page.of("console/cluster.jte", page(status, round))).doesNotContain("expired");
             }
             now.set(NOON.plusSeconds(300));
 
@@ -65,7 +67,8 @@ class ClusterPageTest extends OverviewSetUp {
             assertThat(page.nodes()).extracting(ClusterPage.Node::state).containsExactly("up", "does not answer",
                     "unknown");
             assertThat(Page.of("console/cluster.jte", page))
-                    .contains("does not answer</span> since <time datetime=\"2026-01-01T12:00:00Z\"");
+                    .contains("does not answer</span> since <time datetime=\"2026-01-01T12:00:00Z\"")
+                    .contains("expired</span> <time datetime=\"2026-01-01T12:01:00Z\"");
 
             Genesis.Member old = page.nodes().get(1).member();
             town.does(Town.ADMIN, new Command.RecordMembership(old.node(), old.region(), old.peer(),

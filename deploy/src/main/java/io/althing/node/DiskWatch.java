@@ -2,6 +2,8 @@ package io.althing.node;
 
 import io.althing.raft.Status;
 import io.althing.registry.NodeId;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +26,7 @@ final class DiskWatch {
     private final DiskReserve reserve;
     private final Supplier<Status> status;
     private final Function<NodeId, CompletableFuture<Void>> transfer;
-    private volatile Optional<DiskRoom> low = Optional.empty();
+    private volatile Optional<DiskRoom> last = Optional.empty();
     private int handed;
     private int rest;
 
@@ -54,6 +56,17 @@ final class DiskWatch {
         return this;
     }
 
+    /** Shows what the last check found. */
+    void show(MeterRegistry meters) {
+        Gauge.builder("althing.disk.low", () -> full().isPresent() ? 1 : 0)
+                .description("1 while the disk is nearly full, and this node takes only what makes things safer")
+                .register(meters);
+        Gauge.builder("althing.disk.free", () -> last.map(room -> (double) room.usable()).orElse(Double.NaN))
+                .baseUnit("bytes").description("What this node may still write to its data directory").register(meters);
+        Gauge.builder("althing.disk.size", () -> last.map(room -> (double) room.total()).orElse(Double.NaN))
+                .baseUnit("bytes").description("The size of the data directory's disk").register(meters);
+    }
+
     private void safely() {
         try {
             check();
@@ -64,8 +77,8 @@ final class DiskWatch {
 
     void check() throws IOException {
         DiskRoom room = disk.room();
-        boolean before = low.isPresent();
-        low = Optional.of(room).filter(DiskRoom::low);
+        boolean before = full().isPresent();
+        last = Optional.of(room);
         if (room.low() != before) {
             if (room.low()) {
                 LOG.warn(
@@ -92,7 +105,7 @@ final class DiskWatch {
 
     /** How full the disk was at the last check, with the remedy; empty if there is room. */
     Optional<String> full() {
-        return low.map(room -> "the disk of this node is nearly full (" + room
+        return last.filter(DiskRoom::low).map(room -> "the disk of this node is nearly full (" + room
                 + "): it takes only what makes things safer or smaller; make room until 5 % and 512 MiB are free, or ask another node");
     }
 

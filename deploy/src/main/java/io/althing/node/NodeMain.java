@@ -214,9 +214,7 @@ public final class NodeMain implements AutoCloseable {
         TrustWatch.start(new TrustWatch.Source(config, genesis, keys),
                 renewed -> checkpoints.renew(seams.signing(renewed.settings(config, peers, memory))), checks);
         CheckpointMeters.watch(meters, checkpoints);
-        Gauge.builder("althing.disk.low", disk, watched -> watched.full().isPresent() ? 1 : 0)
-                .description("1 while the disk is nearly full, and this node takes only what makes things safer")
-                .strongReference(true).register(meters);
+        disk.show(meters);
         Gauge.builder("althing.clock.ahead", raft.raft(), node -> node.clockAhead().toMillis() / 1000.0)
                 .baseUnit("seconds")
                 .description("How far this machine's clock is ahead of most nodes' (negative: behind); 0 up to 500 ms")
