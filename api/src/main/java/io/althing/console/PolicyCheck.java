@@ -55,7 +55,8 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                         .map(own -> "this is the file of " + own + "; write kind: RegionPolicy and metadata.region: "
                                 + own)
                         .orElse("this is the file of all regions; write kind: GlobalPolicy")));
-        return new PolicyCheck(faults, List.of(), List.of(), Optional.empty(), proposed, active.revision(), text.digest());
+        return new PolicyCheck(faults, List.of(), List.of(), Optional.empty(), proposed, active.revision(),
+                text.digest());
     }
 
     private record Active(RegistryState state, PolicyLanguage language) {

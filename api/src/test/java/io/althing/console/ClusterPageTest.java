@@ -58,7 +58,8 @@ class ClusterPageTest extends OverviewSetUp {
                         .filter(each -> each.faults().isEmpty()).findFirst().orElseThrow();
                 assertThat(page(status, round).nodes())
                         .extracting(node -> node.state() + "/" + node.lag() + "/" + node.disk())
-                        .containsExactly("up/none/nearly full: 300 MiB free of 20.0 GiB", "up/7 log entries/", "unknown//");
+                        .containsExactly("up/none/nearly full: 300 MiB free of 20.0 GiB", "up/7 log entries/",
+                                "unknown//");
                 assertThat(Page.of("console/cluster.jte", page(status, round))).doesNotContain("expired");
             }
             now.set(NOON.plusSeconds(300));

@@ -8,6 +8,7 @@ import io.althing.raft.formation.Member;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import java.io.ByteArrayOutputStream;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +63,17 @@ class DiskWatchTest {
         for (int i = 0; i < times; i++) {
             watch.check();
         }
+    }
+
+    @Test
+    void the_metrics_have_what_the_last_check_found() throws IOException {
+        var meters = new SimpleMeterRegistry();
+        watch.show(meters);
+        room = gib(4);
+        checks(1);
+        assertThat(List.of("low", "free", "size"))
+                .map(name -> (long) meters.get("althing.disk." + name).gauge().value())
+                .containsExactly(1L, 4L << 30, 100L << 30);
     }
 
     @Test
