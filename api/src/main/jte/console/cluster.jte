@@ -4,7 +4,7 @@
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Cluster ${page.clusterId()}</h1>
 <section aria-labelledby="nodes"><h2 id="nodes">Nodes</h2>
-<div class="wide"><table class="stacked list"><thead><tr><th scope="col">Node</th><th scope="col">Part</th><th scope="col">State</th><th scope="col">Lag</th><th scope="col">Disk</th><th scope="col">Certificate ends</th></tr></thead><tbody>
+<div class="wide"><table class="stacked list nodes"><thead><tr><th scope="col">Node</th><th scope="col">Part</th><th scope="col">State</th><th scope="col">Lag</th><th scope="col">Disk</th><th scope="col">Certificate ends</th></tr></thead><tbody>
 @for(var node : page.nodes())
 <tr class="${node.style().equals("bad") ? "down" : null}"><td>${node.member().node().value()}<div class="note">${node.member().region().value()}, ${node.member().peer()}</div></td><td>${node.part()}</td>
 <td><span class="${node.style()}">${node.state()}</span>@if(node.since().isPresent()) since @template.console.time(at = node.since().get())@endif<div class="note">${node.note()}</div></td>

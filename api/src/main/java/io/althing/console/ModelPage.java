@@ -218,7 +218,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
             }
         }
         double foot = 34.0 * regions.size() + 16;
-        svg.text(new Svg.Point(margin, foot), "tick", Words.time(from));
+        svg.text(new Svg.Point(margin, foot), "tick", Words.time(from) + " UTC");
         svg.text(new Svg.Point(margin + axis, foot), "tick end", "now");
         return svg.toString();
     }
