@@ -3,16 +3,20 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
+import io.althing.codec.RecordJson;
 import io.althing.policy.RolloutPreview;
+import io.althing.registry.Freeze;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ActivePolicies;
 import io.althing.registry.rules.ModelPolicies;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,6 +30,9 @@ import java.util.stream.Collectors;
 
 /** Finds out on what a rollout of a version depends now. */
 record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, VersionId version, Consumer<String> warn) {
+    private static final RecordJson JSON = new RecordJson();
+    private static final int MISSING = 404;
+
     /**
      * Warns of what would keep the rollout from starting; fails if there is no such version.
      *
@@ -55,6 +62,8 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
                         && !cluster.absent().contains(policy.region())))
                 .toList());
         warnOfSkew(served, its, cluster.absent());
+        warnOfFreezes(scope.stream().filter(region -> !situation.having().contains(region)).toList(),
+                served.monitored().keySet());
         RecordedRequests.missing(client, oneRegion, its.stream().map(policy -> policy.with(List.of())).toList())
                 .forEach(warn);
         return situation;
@@ -117,6 +126,23 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
         its.forEach(policy -> policy.gates().maxVersionSkew().filter(most -> others.size() > most)
                 .ifPresent(most -> warn.accept("regions outside serve " + names(others) + ", more than "
                         + policy.region() + "'s maxVersionSkew of " + most + " allows, so this rollout is refused")));
+    }
+
+    private void warnOfFreezes(List<Region> lacking, Set<Region> monitoring) {
+        ApiResponse answer = client.send(ApiRequest.get(FreezeCommand.PATH));
+        if (answer.status() == MISSING) {
+            // a node of an earlier build has no freezes
+            return;
+        }
+        for (JsonNode item : answer.orThrow().json().path("items")) {
+            Freeze freeze = JSON.read(Freeze.class, item.toString().getBytes(StandardCharsets.UTF_8),
+                    RecordJson.Reading.TOLERANT);
+            if (monitoring.stream().anyMatch(region -> freeze.covers(model, region))) {
+                warn.accept("a monitoring is frozen, so this rollout is refused during " + FreezeCommand.line(item));
+            } else if (lacking.stream().anyMatch(region -> freeze.covers(model, region))) {
+                warn.accept("the times leave out " + FreezeCommand.line(item));
+            }
+        }
     }
 
     private static String names(Collection<?> items) {

@@ -137,6 +137,36 @@ class PolicyPreviewTest extends PolicyCommandsSetUp {
         assertThat(err.toString()).contains("warning: this rollout ends the monitoring of v2 in eu-west, us-east");
     }
 
+    private void isFrozen(String model, String region) {
+        us.answer("GET /v1/freezes", 200, """
+                {"items": [{"id": "01K0000000000000000000000F", "since": "2030-01-01T00:00:00Z",
+                            "until": "2030-01-04T00:00:00Z", "models": ["%s"], "regions": ["%s"],
+                            "reason": "sale", "by": "ada", "revision": 7}]}""".formatted(model, region));
+    }
+
+    @Test
+    void a_preview_warns_of_a_freeze_that_holds_its_model_in_one_of_its_regions() {
+        isFrozen("fraud", "us-east");
+        assertThat(ask("policy", "preview", "digits", "v2")).isZero();
+        isFrozen("dig*", "us-east");
+        assertThat(ask("policy", "preview", "digits", "v2", "--regions", "eu-west")).isZero();
+        assertThat(err.toString()).doesNotContain("freeze");
+
+        assertThat(ask("policy", "preview", "digits", "v2")).isZero();
+        assertThat(err.toString())
+                .contains("warning: the times leave out freeze 01K0000000000000000000000F: dig* in us-east, until ");
+    }
+
+    @Test
+    void a_preview_warns_that_a_frozen_monitoring_refuses_the_rollout() {
+        v2IsCanaryOfARolloutThatIs("monitoring");
+        isFrozen("digits", "eu-west");
+
+        assertThat(ask("policy", "preview", "digits", "v1", "--regions", "us-east")).isZero();
+        assertThat(err.toString())
+                .contains("warning: a monitoring is frozen, so this rollout is refused during freeze");
+    }
+
     @Test
     void a_region_that_monitors_the_version_has_it_for_those_that_require_only_its_promotion() throws IOException {
         v2IsCanaryOfARolloutThatIs("monitoring");
