@@ -13,6 +13,7 @@ import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ class PhoneTest {
     }
 
     @Test
+    @Tag("long")
     void a_running_analysis_shows_its_whole_table_and_all_charts_have_names(@TempDir Path data, @TempDir Path profile)
             throws Exception {
         try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,6 +157,7 @@ class RollbackDialogTest {
 
     @ParameterizedTest
     @CsvSource({"Emergency rollback", "Roll back"})
+    @Tag("long")
     void a_region_that_does_not_confirm_the_rollback_is_named(String button) throws Exception {
         Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
         press(Town.OPERATOR.id(), MODEL, button);
@@ -177,6 +179,7 @@ class RollbackDialogTest {
     }
 
     @Test
+    @Tag("long")
     void confirmations_that_cannot_be_read_are_no_success() throws Exception {
         v2CanGoBackInAllRegions();
         press(Town.OPERATOR.id(), MODEL, "Roll back");
@@ -191,6 +194,7 @@ class RollbackDialogTest {
 
     @ParameterizedTest
     @CsvSource({"Roll back", "Abort"})
+    @Tag("long")
     void a_silent_agent_is_named_although_its_region_confirms_without_it(String button) throws Exception {
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "not needed"));
         String rollout = Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
@@ -207,6 +211,7 @@ class RollbackDialogTest {
     }
 
     @Test
+    @Tag("long")
     void an_abort_names_a_region_outside_the_rollout_that_has_yet_to_leave_the_version() throws Exception {
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
         press(Town.OPERATOR.id(), Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0), "Abort");
@@ -224,6 +229,7 @@ class RollbackDialogTest {
 
     @ParameterizedTest
     @CsvSource({"Roll back", "Abort"})
+    @Tag("long")
     void an_alias_that_still_points_to_the_version_is_named(String button) throws Exception {
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "not needed"));
         Moves.confirm(region, Town.AP);
@@ -282,6 +288,7 @@ class RollbackDialogTest {
     @ValueSource(strings = {"await Promise.reject(new Error('timed out'))",
             "Response.json({detail: 'ask again with the same Idempotency-Key'}, {status: 504})",
             "new Response('<h1>Bad Gateway</h1>', {status: 502})", "new Response('connection reset', {status: 503})"})
+    @Tag("long")
     void a_change_whose_outcome_is_unknown_is_not_told_as_failed_nor_is_its_refused_repetition(String answer)
             throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Roll back");

@@ -278,6 +278,7 @@ class BusyReaderTest {
     }
 
     @Test
+    @org.junit.jupiter.api.Tag("long")
     void a_caller_who_leaves_large_answers_unread_gets_no_more_of_them_until_it_hangs_up() throws Exception {
         for (int i = 0; i < 1000; i++) {
             region().propose(Town.OPERATOR, new Command.SetTag(MODEL, "long" + i, "x".repeat(4096)));

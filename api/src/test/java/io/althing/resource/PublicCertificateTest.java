@@ -43,6 +43,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,6 +107,7 @@ class PublicCertificateTest {
 
     @ParameterizedTest
     @CsvSource({"RSA, 2048, SHA256withRSA", "Ed25519, 255, Ed25519"})
+    @Tag("long")
     void a_certificate_for_a_public_name_shuts_out_no_agent_or_command(String kind, int bits, String signature)
             throws Exception {
         try (TestRegion region = start(kind, bits, signature);

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +48,7 @@ class ChangingMachinesTest {
     }
 
     @Test
+    @Tag("long")
     void files_outlive_all_seeds_and_a_region_comes_and_goes() throws Exception {
         install();
         assertThat(guided("cluster replace us-1 --with us-2@127.0.0.1:" + (base + 7) + " --timeout 0", Map.of()))
@@ -81,6 +83,7 @@ class ChangingMachinesTest {
     }
 
     @Test
+    @Tag("long")
     void the_request_to_stop_the_old_node_is_withdrawn_when_the_quorum_needs_it() throws Exception {
         install();
 

@@ -59,6 +59,7 @@ class LargeFileTest {
             "artifact put, PUT /v1/artifacts/none, 401, false", "artifact put, PUT /v1/artifacts/none, 403, false",
             "version register m v1 --untried, GET /v1/models/m, 503, true",
             "artifact put, PUT /v1/artifacts/none, 400, true"})
+    @Tag("long")
     void a_large_file_is_not_sent_if_it_is_sure_to_be_refused(String command, String question, int status,
             boolean sent, @TempDir Path dir) throws Exception {
         Path model = Files.write(dir.resolve("model.onnx"), new byte[16 << 20]);

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class UpCommandTest {
 
     /** The registry has forgotten the idempotency keys by then. */
     @Test
+    @Tag("long")
     void the_demo_of_an_earlier_day_is_neither_registered_nor_rolled_out_again() throws IOException {
         List<TrainedVersion> versions = DigitsModels.train(Digits.load(), 1).all();
         try (var region = new FakeRegion("us-east")) {
@@ -84,6 +86,7 @@ class UpCommandTest {
     }
 
     @Test
+    @Tag("long")
     void a_later_start_does_not_wait_for_a_version_whose_files_retention_deleted() throws IOException {
         TrainedVersion v2 = DigitsModels.train(Digits.load(), 1).all().get(1);
         try (var region = new FakeRegion("us-east")) {

@@ -45,6 +45,7 @@ class InterruptedClusterTest {
     }
 
     @Test
+    @Tag("long")
     void a_node_whose_launcher_was_killed_before_it_began_does_not_wait_for_the_others() throws Exception {
         files.prepare("test", POLICIES);
         try (var processes = new Processes()) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.raft.transport.LinkFaults;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class BlockedLinkTest {
     }
 
     @Test
+    @Tag("long")
     void a_follower_that_is_heard_but_hears_nothing_of_its_leader_unseats_nobody_and_catches_up() {
         RaftTestCluster cluster = RaftTestCluster.of(3, dir).transport(config -> Transports.standard(config,
                 (direction, peer, number) -> block.fate(config.self().node().value(), peer)));

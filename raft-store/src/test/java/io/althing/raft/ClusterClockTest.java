@@ -12,6 +12,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,6 +140,7 @@ class ClusterClockTest {
     }
 
     @Test
+    @Tag("long")
     void a_node_that_joins_while_a_voter_is_down_does_not_take_its_own_clock_for_checked(@TempDir Path dir) {
         try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             String leader = cluster.awaitLeader();
@@ -160,6 +162,7 @@ class ClusterClockTest {
     }
 
     @Test
+    @Tag("long")
     void a_node_whose_clock_is_days_ahead_leads_only_while_no_other_can(@TempDir Path dir) {
         try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startAll()) {
             String wrong = cluster.awaitFollower();

@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class JointReadTest {
     }
 
     @Test
+    @Tag("long")
     void a_read_while_membership_changes_waits_for_the_log_and_sees_what_was_written_before() throws Exception {
         try (RaftTestCluster cluster = cluster()) {
             String name = leaderOfALearner(cluster);
@@ -64,6 +66,7 @@ class JointReadTest {
     }
 
     @Test
+    @Tag("long")
     void a_leader_that_is_unseated_while_it_gives_a_vote_says_so_and_not_that_nothing_was_changed() {
         try (RaftTestCluster cluster = cluster()) {
             String name = leaderOfALearner(cluster);

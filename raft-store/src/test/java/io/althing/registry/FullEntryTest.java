@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rollouts of 32 regions go on where all that happens at once would not fit into an audit entry. */
@@ -114,6 +115,7 @@ class FullEntryTest {
     }
 
     @Test
+    @Tag("long")
     void a_region_returns_that_missed_more_versions_than_an_entry_can_name() {
         Region gone = regions.getLast();
         agreed();

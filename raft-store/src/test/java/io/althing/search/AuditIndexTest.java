@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -95,6 +96,7 @@ class AuditIndexTest {
     }
 
     @Test
+    @Tag("long")
     void every_field_finds_exactly_the_entries_that_a_reading_of_the_whole_log_finds() {
         Instant noon = ListedAudit.BEGIN.plusSeconds(3000);
         for (EntryFilter filter : List.of(with(EntryField.MODEL, "model-3").with(EntryField.REGION, "moon-65"),

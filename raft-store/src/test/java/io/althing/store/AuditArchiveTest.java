@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ class AuditArchiveTest {
     }
 
     @Test
+    @Tag("long")
     void what_was_moved_is_still_served_and_leads_to_the_same_root() throws IOException {
         List<byte[]> before = audit.entries(0, 2000);
         Sha256 chain = applier.chainDigest();

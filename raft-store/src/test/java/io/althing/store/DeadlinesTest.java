@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DeadlinesTest {
@@ -89,6 +90,7 @@ class DeadlinesTest {
     }
 
     @Test
+    @Tag("long")
     void of_140_rollback_votes_due_at_once_each_tick_settles_a_few_and_time_goes_on() {
         form();
         for (int i = 0; i < MANY; i++) {

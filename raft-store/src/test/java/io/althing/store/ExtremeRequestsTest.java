@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +29,7 @@ class ExtremeRequestsTest {
     private int accepted;
 
     @Test
+    @Tag("long")
     void every_command_with_every_extreme_value_has_an_outcome_and_replicas_stay_equal() {
         var done = new HashSet<Class<?>>();
         for (Town story : AuditReplayTest.stories()) {

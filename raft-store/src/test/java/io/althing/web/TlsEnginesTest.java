@@ -31,6 +31,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -75,6 +76,7 @@ class TlsEnginesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"NONE", "REQUIRED"})
+    @Tag("long")
     void a_running_server_takes_a_certificate_with_another_kind_of_key(ClientAuth auth) throws Exception {
         Own first = own("EC", 256, "SHA256withECDSA");
         NetServer server = listening(first, auth);

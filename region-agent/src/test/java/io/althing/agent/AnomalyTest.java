@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ class AnomalyTest {
 
     @ParameterizedTest
     @CsvSource({"100, 0.01", "100, 0.0005", "3000, 0.0005"})
+    @Tag("long")
     void chance_raises_it_in_few_rollouts_even_if_most_checks_have_no_error(int users, double failing) {
         long raised = IntStream.range(0, 20).filter(rollout -> first(check -> {
             int canary = some(users, PERCENT[check * PERCENT.length / CHECKS] / 100.0);

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,7 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
+    @Tag("long")
     void a_restart_of_a_standby_ends_no_breakdown() throws IOException {
         policy("blueGreen: {keep: 10s}", BRISK, "{name: error_rate, kind: rate, bad: increase}");
         Station standby = standby();
@@ -117,6 +119,7 @@ class BreakdownTest extends UsersStory {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("long")
     void a_short_monitoring_asks_at_its_end_whatever_answer_a_step_had(boolean waived) {
         policy(QUARTER, "interval: 1s, minSampleSize: 100, maxDuration: 60s",
                 "{name: error_rate, kind: rate, bad: increase}", "monitoring: {holdback: 2, duration: 10s}");

@@ -8,6 +8,7 @@ import io.althing.registry.Finding;
 import io.althing.registry.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class DoubtBesideOverloadTest extends UsersStory {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("long")
     void the_step_passes_only_once_the_overload_is_over(boolean atLeader) {
         Users overloaded = atLeader ? users : standby.users();
         overloaded.turnedAway = 0.5;

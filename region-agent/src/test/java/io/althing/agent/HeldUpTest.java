@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RolloutId;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +42,7 @@ class HeldUpTest {
     }
 
     @Test
+    @Tag("long")
     void a_closed_window_takes_no_time_from_the_analysis(@TempDir Path directory) {
         try (World world = undecided(directory,
                 "\n    windows: [{kind: deny, schedule: \"1 12 * * *\", duration: 1m, timeZone: UTC}]")) {

@@ -11,6 +11,7 @@ import io.althing.registry.RolloutId;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class LostUsersTest extends UsersStory {
     }
 
     @Test
+    @Tag("long")
     void labels_of_returning_users_pass_no_step_whose_values_are_lost() {
         users.regulars = 2_000;
         users.perTick = 600;

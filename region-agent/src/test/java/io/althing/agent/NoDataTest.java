@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NoDataTest {
     @ParameterizedTest
     @ValueSource(strings = {"pause", "extend"})
+    @Tag("long")
     void a_version_that_nobody_uses_is_rolled_back_after_the_longest_analysis_if_the_policy_says_so(String undecided,
             @TempDir Path directory) {
         try (World world = new World(directory)) {

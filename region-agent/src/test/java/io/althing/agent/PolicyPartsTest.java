@@ -23,6 +23,7 @@ import io.althing.serving.route.ActualWeights;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -167,6 +168,7 @@ class PolicyPartsTest {
     }
 
     @Test
+    @Tag("long")
     void after_all_traffic_a_holdback_finds_harm_that_came_late() {
         world.under("strategy: {allAtOnce: {}}\nmonitoring: {holdback: 20, duration: 60s}").serving();
         RolloutId id = world.rollout(V3);

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -283,6 +284,7 @@ class SeveralAgentsTest {
     }
 
     @Test
+    @Tag("long")
     void it_reports_again_what_it_cannot_serve_after_the_region_has_confirmed_without_it() throws IOException {
         Station b = backWithTheVersion();
         joins(new ModelName("second"));

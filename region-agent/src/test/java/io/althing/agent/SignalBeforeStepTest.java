@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +129,7 @@ class SignalBeforeStepTest {
     }
 
     @Test
+    @Tag("long")
     void an_anomaly_that_is_over_when_the_rollout_goes_on_is_asked_about() {
         world.under("""
                 strategy: {canary: {steps: [{setWeight: 50}, {pause: {}}, {setWeight: 100}]}}

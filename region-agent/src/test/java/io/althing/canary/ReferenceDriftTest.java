@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ class ReferenceDriftTest {
 
     @ParameterizedTest
     @ValueSource(ints = {30, 300, 3000})
+    @Tag("long")
     void without_drift_it_seldom_cries_wolf_however_small_the_training_set(int training) {
         int streams = 400;
         int alarms = 0;

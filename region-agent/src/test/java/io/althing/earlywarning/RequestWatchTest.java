@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -179,6 +180,7 @@ class RequestWatchTest {
     }
 
     @Test
+    @Tag("long")
     void restored_from_a_snapshot_it_goes_on_to_the_same_bits() {
         ReferenceProfile profile = profile();
         RequestWatch whole = new RequestWatch(Optional.of(profile), 1, Instant.EPOCH);
@@ -198,6 +200,7 @@ class RequestWatchTest {
     }
 
     @Test
+    @Tag("long")
     void what_it_remembers_is_bounded_however_many_units_come_and_however_long_their_rows_are() {
         RequestWatch watch = new RequestWatch(Optional.empty(), 1, Instant.EPOCH);
         for (int check = 0; check < 6; check++) {

@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +61,7 @@ class PrometheusSourceTest {
     }
 
     @Test
+    @Tag("long")
     void counts_of_a_check_are_differences_of_the_counters_of_the_own_region_and_cluster_restarts_included()
             throws Exception {
         needsPrometheus();
@@ -90,6 +92,7 @@ class PrometheusSourceTest {
     }
 
     @Test
+    @Tag("long")
     void counters_missing_while_the_gateway_is_not_scraped_do_not_count_anew_when_they_come_back() throws Exception {
         needsPrometheus();
         try (RealPrometheus server = new RealPrometheus(directory)) {

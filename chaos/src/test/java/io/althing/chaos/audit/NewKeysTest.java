@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ class NewKeysTest {
     }
 
     @Test
+    @Tag("long")
     void receipts_stay_good_under_the_version_they_were_made_under_and_a_foreign_key_is_refused(
             @TempDir(cleanup = CleanupMode.NEVER) Path home) throws Exception {
         try (LoopbackCluster cluster = LoopbackCluster.started(home, LoopbackCluster.QUICK_TO_START)) {

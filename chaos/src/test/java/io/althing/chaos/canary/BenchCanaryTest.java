@@ -21,6 +21,7 @@ class BenchCanaryTest {
     private Path directory = Path.of("");
 
     @Test
+    @Tag("long")
     void harmless_canaries_are_seldom_rolled_back_however_often_the_evidence_is_read() {
         assertThat(new RateStreams(SMALL).falseRollback("A1", "rate 0.01", i -> 0.01))
                 .allSatisfy(bar -> assertThat(bar.measured()).isLessThan(0.05));
@@ -35,6 +36,7 @@ class BenchCanaryTest {
     }
 
     @Test
+    @Tag("long")
     void regions_agree_against_liars_and_vetoes() {
         assertThat(new Regions(SMALL).bars()).allMatch(Bar::met).filteredOn(bar -> bar.scenario().contains("sends"))
                 .hasSize(2);

@@ -76,12 +76,14 @@ class DrillsTest {
 
     @Test
     @Order(5)
+    @Tag("long")
     void a_flipped_byte_in_the_state_is_refused_at_the_start() throws Exception {
         holds(DamageDrill.on(running.orElseThrow()));
     }
 
     @Test
     @Order(6)
+    @Tag("long")
     void an_emptied_node_refuses_its_old_name_and_the_printed_remedy_works() throws Exception {
         holds(WipedDrill.on(running.orElseThrow()));
     }

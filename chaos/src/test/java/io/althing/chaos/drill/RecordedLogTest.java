@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ class RecordedLogTest {
     }
 
     @Test
+    @Tag("long")
     void a_replica_that_starts_again_stays_equal_to_one_that_remembers() {
         assertThat(digest(16, 16)).isEqualTo(digest(16, COMMANDS)).isEqualTo(digest(5, 25));
     }

@@ -6,6 +6,7 @@ import io.althing.chaos.sim.QuietLogs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same commands each time, unless {@code -Dfuzz.seed} says otherwise; {@code althing chaos fuzz} draws others. */
@@ -31,6 +32,7 @@ class FuzzerTest {
     }
 
     @Test
+    @Tag("long")
     void weeks_of_several_regions_keep_what_the_pages_say() throws Exception {
         System.out.println("./althing chaos fuzz --seed " + seed + " --commands " + COMMANDS);
         var fuzzer = new Fuzzer(seed, FuzzRun::weeks);
@@ -39,6 +41,7 @@ class FuzzerTest {
     }
 
     @Test
+    @Tag("long")
     void regions_that_come_and_go_keep_what_the_pages_say_on_two_replicas() throws Exception {
         System.out.println("./althing chaos fuzz --regions --seed " + seed + " --commands " + COMMANDS / 3);
         Fuzzer fuzzer = Fuzzer.ofRegions(seed);
@@ -47,6 +50,7 @@ class FuzzerTest {
     }
 
     @Test
+    @Tag("long")
     void a_region_answers_every_request_and_goes_on() throws Exception {
         System.out.println("seed " + seed);
         FuzzedRegions.Outcome outcome = FuzzedRegions.lone(Path.of("..", "deploy", "policies"), REQUESTS, seed);

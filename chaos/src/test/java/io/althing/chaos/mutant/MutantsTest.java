@@ -65,6 +65,7 @@ class MutantsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"forgets-requests", "skips-pauses", "applies-with-its-own-clock", "routes-by-old-orders"})
+    @Tag("long")
     void a_planted_bug_is_caught(String name) {
         assertThat(Hunt.of(named(name), true, 1, 120_000).caught()).isPresent();
     }
@@ -107,6 +108,7 @@ class MutantsTest {
     }
 
     @Test
+    @Tag("long")
     void where_nothing_is_planted_nothing_is_caught() {
         assertThat(Hunt.of(named("forgets-requests"), false, 1, 1_000).caught()).isEmpty();
     }

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class UnorderedApplyTest {
     }
 
     @Test
+    @Tag("long")
     void regions_that_apply_one_log_in_no_order_are_found_and_in_order_are_equal() throws Exception {
         assertThat(judged(Optional.empty())).isEmpty();
         assertThat(judged(Optional.of(MutantsTest.named("applies-in-no-order")))).singleElement()

@@ -6,6 +6,7 @@ import io.althing.chaos.sim.Library;
 import io.althing.chaos.sim.QuietLogs;
 import io.althing.registry.Rollout;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class UserLifeTest {
@@ -38,6 +39,7 @@ class UserLifeTest {
     }
 
     @Test
+    @Tag("long")
     void users_who_ask_again_after_a_failure_do_not_make_a_canary_look_worse_in_a_surge() {
         UserLife.Outcome life = UserLife.of(940_000_184, new Library());
 

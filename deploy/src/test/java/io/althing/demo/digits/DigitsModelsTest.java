@@ -23,6 +23,7 @@ class DigitsModelsTest {
     private static final DigitsModels MODELS = DigitsModels.train(DIGITS, SEED);
 
     @Test
+    @Tag("long")
     void onnx_runtime_and_tribuo_read_every_digit_alike_in_every_version() throws OrtException {
         DigitsModels.Training training = new DigitsModels.Training(DIGITS);
         List<DigitsModels.Trained> runs = List.of(training.run(1, Pipeline.logisticRegression(SEED)),

@@ -24,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class AuditVerifierTest {
     }
 
     @Test
+    @Tag("long")
     void any_flipped_byte_in_any_file_is_named_by_its_entry_or_file() throws IOException {
         MemoryTree tree = MemoryTree.large(600);
         for (String path : tree.files().all().keySet()) {

@@ -30,6 +30,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,6 +95,7 @@ class BlamelessCanaryTest {
     }
 
     @Test
+    @Tag("long")
     void a_fault_that_hits_both_versions_makes_the_candidate_no_slower() throws Exception {
         bed.models().mood(V1, Mood.FAILS);
         bed.models().mood(V2, Mood.HANGS);
@@ -344,6 +346,7 @@ class BlamelessCanaryTest {
     }
 
     @Test
+    @Tag("long")
     void users_whom_a_hanging_stable_turns_away_do_not_make_the_candidate_look_good() throws Exception {
         bed.gateway().apply(canary(3, FIRST, 0));
         letHang(V1);
@@ -354,6 +357,7 @@ class BlamelessCanaryTest {
     }
 
     @Test
+    @Tag("long")
     void a_candidate_that_hangs_a_little_longer_than_stable_is_not_blamed_for_those_who_find_no_place()
             throws Exception {
         letHang(V2);

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -79,6 +80,7 @@ class MirroredRequestTest {
     }
 
     @Test
+    @Tag("long")
     void copies_that_a_busy_candidate_cannot_take_still_count_so_that_the_split_stays_as_declared() throws Exception {
         bed.models().mood(V2, FakeModels.Mood.HANGS);
         List<CompletableFuture<HttpResponse<String>>> flood = new ArrayList<>();

@@ -44,6 +44,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 public class ModelProcessesTest extends ModelRuntimeContract {
@@ -117,6 +118,7 @@ public class ModelProcessesTest extends ModelRuntimeContract {
     }
 
     @Test
+    @Tag("long")
     void a_process_is_killed_and_started_again_when_it_has_had_the_whole_time_however_late_a_request_began()
             throws Exception {
         try (var brisk = new ModelProcesses(1L << 30, Duration.ofMillis(200));
