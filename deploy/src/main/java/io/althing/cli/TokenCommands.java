@@ -104,7 +104,8 @@ final class TokenCommands {
                 .sorted(Comparator.comparing(token -> token.path("ofThisRequest").asBoolean())).toList();
         if (found.isEmpty()) {
             throw UserError.notFound(ExitCode.USAGE,
-                    "'" + which + "' has no token that all nodes know; `althing token list` shows who has");
+                    "'" + which + "' has no token that all nodes know; `althing token list` shows who has. "
+                            + "To take back one of the initial tokens, see docs/SECRETS.md#replace-an-initial-token");
         }
         ArrayNode revoked = JsonNodes.mapper().createArrayNode();
         for (JsonNode token : found) {
