@@ -2,6 +2,7 @@ package io.althing.controller;
 
 import io.althing.planner.RolloutPlanner;
 import io.althing.store.RegistryStore;
+import io.althing.store.StoreFailure;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -77,8 +78,13 @@ public final class ControllerLoop implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException | RuntimeException | Error e) {
-            LOG.warn("the controller could not finish its plan and makes a new one: {}", e.toString());
+            LOG.warn("the controller could not finish its plan and makes a new one: {}", cause(e));
         }
+    }
+
+    private static String cause(Throwable failure) {
+        Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
+        return String.valueOf(cause instanceof StoreFailure ? cause.getMessage() : cause);
     }
 
     @Override
