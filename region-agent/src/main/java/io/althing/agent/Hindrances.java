@@ -85,7 +85,7 @@ final class Hindrances {
         room = visits.map(room::plus).orElse(Room.UNKNOWN);
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
                 new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
-        breakdown.check(came);
+        breakdown.check(placed || came.canary().arrivals() > 0 ? came : requests(windows));
         unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
@@ -102,6 +102,15 @@ final class Hindrances {
         bypassed &= placed && nobody;
         checked = true;
         counted = lacking.isEmpty();
+    }
+
+    /** A router that sends no observations shows its failures only in a metrics server's counts. */
+    private static Visits requests(ArmWindows windows) {
+        return new Visits(requests(windows.stable()), requests(windows.canary()));
+    }
+
+    private static Visits.Count requests(ArmWindow arm) {
+        return new Visits.Count(arm.requests(), 0, 0, 0, Math.min(arm.errors(), arm.requests()), 0);
     }
 
     /** Whom the checks saw. */

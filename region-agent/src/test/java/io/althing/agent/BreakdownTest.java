@@ -100,6 +100,22 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
+    void prometheus_shows_the_breakdown_where_a_router_sends_no_observations() {
+        try (var prometheus = new ScrapedGateways()) {
+            prometheus.counting = Observations.Counting.REQUESTS;
+            users.prometheus = Optional.of(prometheus);
+            users.reported = false;
+            world.station(AP).restart();
+            RolloutId id = breaksDown("blueGreen: {keep: 10s}");
+
+            users.failing = 0;
+            world.resume(id);
+            world.passes(3_000);
+            assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+        }
+    }
+
+    @Test
     void users_who_find_a_hanging_version_busy_do_not_hide_its_failures() {
         users.turnedAway = 0.8;
         breaksDown("blueGreen: {keep: 10s}");

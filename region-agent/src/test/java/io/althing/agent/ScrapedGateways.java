@@ -25,15 +25,22 @@ final class ScrapedGateways implements AutoCloseable {
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final StubPrometheus server = StubPrometheus.serving(this::series);
     private final long[] requests = new long[Arm.values().length];
+    private final long[] errors = requests.clone();
     private volatile long[] scraped = requests.clone();
+    private volatile long[] scrapedErrors = requests.clone();
     private long scrapedAt;
     private volatile LongSupplier clock = () -> 0;
+
+    void failed(Arm arm) {
+        errors[arm.ordinal()]++;
+    }
 
     void answered(Arm arm, long nanos) {
         requests[arm.ordinal()] += arm == Arm.CANARY || countsStable ? 1 : 0;
         if (nanos - scrapedAt >= scrapeInterval.toNanos()) {
             scrapedAt = nanos;
             scraped = requests.clone();
+            scrapedErrors = errors.clone();
         }
     }
 
@@ -48,10 +55,11 @@ final class ScrapedGateways implements AutoCloseable {
     }
 
     private String series(String query) {
+        long[] counts = query.contains("errors") ? scrapedErrors : scraped;
         long count = query.contains("timestamp(")
                 ? lastSample.orElse(Duration.ofNanos(clock.getAsLong()).toSeconds())
-                : scraped[(query.contains("canary") ? Arm.CANARY : Arm.STABLE).ordinal()];
-        return down || query.contains("errors") || (query.contains("bucket") && !latencies)
+                : counts[(query.contains("canary") ? Arm.CANARY : Arm.STABLE).ordinal()];
+        return down || (query.contains("errors") && count == 0) || (query.contains("bucket") && !latencies)
                 ? ""
                 : "{'metric':{" + (query.contains("bucket") ? "'le':'0.01'" : "") + "},'value':[1,'" + count + "']}"
                         + (query.contains("bucket") && higherBucketLacks.isPresent()

@@ -39,6 +39,8 @@ final class Users {
     Map<VersionId, Double> buying = Map.of();
     /** Whether somebody else splits the traffic, and tells the telemetry nothing of it. */
     boolean foreignRouter;
+    /** Whether that router sends observations. */
+    boolean reported = true;
     /** Who counts requests, from the agent's next start on. */
     Optional<ScrapedGateways> prometheus = Optional.empty();
     private final FakeRouter router;
@@ -87,15 +89,17 @@ final class Users {
         boolean down = meetsOutage();
         boolean failed = down || (!away && hits(version, failing));
         boolean lost = version.equals(V1) ? down : failed && meetsOutage();
-        telemetry
-                .arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout),
-                        Optional.of(copied ? Arm.CANARY : choice.arm())))
+        Arm arm = copied ? Arm.CANARY : choice.arm();
+        prometheus.filter(server -> failed).ifPresent(server -> server.failed(arm));
+        prometheus.filter(server -> !away).ifPresent(server -> server.answered(arm, nanos.getAsLong()));
+        if (!reported) {
+            return;
+        }
+        telemetry.arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout), Optional.of(arm)))
                 .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed, 2_000_000,
                         Optional.of(version).filter(answers -> !lost),
                         failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), RequestMetrics.NONE,
                         new RequestOutcome.Part(!away, 0, split.canary())));
-        prometheus.filter(server -> !away)
-                .ifPresent(server -> server.answered(copied ? Arm.CANARY : choice.arm(), nanos.getAsLong()));
         double bought = random.nextDouble() < buying.getOrDefault(choice.version(), 0.0) ? 1 : 0;
         telemetry.label(new FeedbackSink.Feedback(DIGITS, new FeedbackSink.Key.ByRequest(id), label(version),
                 Map.of("bought", bought)));
