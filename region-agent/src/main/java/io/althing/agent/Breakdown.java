@@ -20,16 +20,21 @@ final class Breakdown {
     private boolean resumed;
     private boolean judged;
     private boolean silent;
+    /** The first check after a restart repeats earlier answers, so it ends no silence. */
+    private boolean silentBeforeRestart;
 
-    /** Goes on from what {@link #found} gave before a restart. */
-    void resume(Optional<String> before) {
+    /** Goes on from what {@link #found} and {@link #health} gave before a restart. */
+    void resume(Optional<String> before, boolean wasSilent) {
         found = before;
+        silent = wasSilent;
+        silentBeforeRestart = wasSilent;
         resumed = true;
     }
 
     /** Takes in a check; those with few users are joined. */
     void check(Visits visits) {
-        silent = visits.canary().arrivals() > 0 && answered(visits.canary()) == 0;
+        silent = silentBeforeRestart || (visits.canary().arrivals() > 0 && answered(visits.canary()) == 0);
+        silentBeforeRestart = false;
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
         long replaced = canary.failed() - canary.lost();

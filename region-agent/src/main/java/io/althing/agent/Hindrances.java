@@ -31,6 +31,8 @@ final class Hindrances {
     private static final int USERS_PER_REPLACED = 10;
     private static final int COPIES_PER_LATE = 100;
     private static final int FEW = 10;
+    /** Stored with the analysis, and recognised after a restart. */
+    private static final String SILENCE = "the version answered none of the last check's users";
 
     private final RolloutAnalysis.Subject subject;
     /** The versions whose latest answers had no latencies; a check without answers changes nothing. */
@@ -158,7 +160,11 @@ final class Hindrances {
     Optional<String> beside(Check.Totals totals) {
         return lostUsers(totals).or(this::usersOfAnOutage)
                 .or(() -> failures.flatMap(monitored -> errorsOfStable(totals).flatMap(monitored::beside)))
-                .or(breakdown::found);
+                .or(breakdown::found).or(this::silence);
+    }
+
+    private Optional<String> silence() {
+        return Optional.of(SILENCE).filter(why -> failures.isPresent() && health() == AnalysisState.Health.SILENT);
     }
 
     AnalysisState.Health health() {
@@ -197,7 +203,7 @@ final class Hindrances {
     }
 
     Kept kept(String why) {
-        return new Kept(why, failures.map(Failures::latest), breakdown.found());
+        return new Kept(silence().orElse(why), failures.map(Failures::latest), breakdown.found());
     }
 
     /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either, unless the step was mirrored. */
@@ -207,7 +213,7 @@ final class Hindrances {
         Optional<Kept> kept = running.flatMap(RunningStep::hindered);
         missing = kept.map(Kept::why);
         failures = kept.flatMap(Kept::failures).map(Failures::new);
-        breakdown.resume(kept.flatMap(Kept::breakdown));
+        breakdown.resume(kept.flatMap(Kept::breakdown), missing.equals(Optional.of(SILENCE)));
     }
 
     /** What the figures lack since a restart, for people. */

@@ -226,13 +226,19 @@ class BreakdownTest extends UsersStory {
     void a_monitoring_waits_without_a_question_while_the_version_restarts(boolean atStandby) throws IOException {
         policy("blueGreen: {keep: 10s}", BRISK + ", onInconclusive: rollback",
                 "{name: error_rate, kind: rate, bad: increase}");
-        Users affected = atStandby ? standby().users() : users;
+        Station affected = atStandby ? standby() : world.station(AP);
+        affected.users().regulars = 1;
         RolloutId id = rollsOutFor(6);
-        affected.turnedAway = 1;
-        world.passes(12_000);
+        affected.users().turnedAway = 1;
+        world.passes(7_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+        assertThat(affected.status().analyses().getFirst().state().words()).contains("answered none");
+
+        affected.restart();
+        world.passes(5_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
 
-        affected.turnedAway = 0;
+        affected.users().turnedAway = 0;
         world.until("succeeded", () -> world.state(id) == Rollout.State.SUCCEEDED);
     }
 
