@@ -161,6 +161,19 @@ class AuditExportTest {
         assertThat(run(bundle, "/bin/sh", "cosigners.sh", ".")).doesNotContain("Successfully").contains("Failure");
     }
 
+    @Test
+    void the_bundles_instructions_name_a_foreign_key_also_in_a_file_without_a_newline(@TempDir Path directory)
+            throws Exception {
+        Path bundle = directory.resolve("bundle");
+        new AuditBundle(published(), Keys.twoOfThree(), entry -> false).write(bundle);
+        String check = Files.readAllLines(bundle.resolve("VERIFY.md")).stream()
+                .filter(line -> line.contains("NOT in the policy")).findFirst().orElseThrow()
+                .replace("/path/to/N.tlog-policy", "policy");
+        assertThat(run(bundle, "/bin/sh", "-c", check)).isEmpty();
+        Files.writeString(bundle.resolve("keys/log.vkey"), Keys.ORIGIN + "+01234567+forged");
+        assertThat(run(bundle, "/bin/sh", "-c", check)).isEqualTo("NOT in the policy: keys/log.vkey\n");
+    }
+
     private static String run(Path bundle, String... command) throws Exception {
         assumeTrue(Files.isExecutable(Path.of(command[0])), "skipped: no " + command[0]);
         Process process = new ProcessBuilder(command).directory(bundle.toFile()).redirectErrorStream(true).start();
