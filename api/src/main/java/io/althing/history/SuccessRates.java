@@ -50,6 +50,11 @@ final class SuccessRates {
                             .toMap(Map.Entry::getKey, part -> part.getValue() && confirmed.test(part.getKey()))));
         }
 
+        /** Harm that a region reports late leaves the rollout's state as it is. */
+        boolean good() {
+            return succeeded && !promoted.containsValue(false);
+        }
+
         /** Empty if it goes on, or no region took a step. */
         static Optional<Ended> of(RegistryState state, RolloutId id) {
             List<RegionRollout> parts = state.all(Table.REGION_ROLLOUTS, id + "/");
@@ -105,7 +110,7 @@ final class SuccessRates {
         places.forEach((model, regions) -> {
             List<Ended> ended = rollouts.stream().filter(r -> r.model().equals(model)).toList();
             List<Rollback> back = rollbacks.stream().filter(r -> r.model().equals(model)).toList();
-            rates.add(SuccessRate.of(model, Optional.empty(), count(ended.stream(), Ended::succeeded),
+            rates.add(SuccessRate.of(model, Optional.empty(), count(ended.stream(), Ended::good),
                     count(back.stream(), Rollback::good)));
             regions.forEach(region -> rates.add(SuccessRate.of(model, Optional.of(region),
                     count(ended.stream().filter(r -> r.promoted().containsKey(region)),

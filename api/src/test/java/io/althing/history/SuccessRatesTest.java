@@ -51,6 +51,13 @@ class SuccessRatesTest {
                 .map(rate -> rate.model() + " " + rate.rollbacks().good() + " of " + rate.rollbacks().all()).toList();
     }
 
+    private List<String> rollouts() {
+        return rates(Optional.empty(), Duration.ofMinutes(1)).stream()
+                .map(rate -> rate.region().map(Region::value).orElse("all") + " " + rate.rollouts().good() + " of "
+                        + rate.rollouts().all())
+                .toList();
+    }
+
     private List<SuccessRate> rates(Optional<ModelName> model, Duration later) {
         return asked(later, history -> history.success(model, Town.NOON.minusSeconds(1)));
     }
@@ -160,6 +167,18 @@ class SuccessRatesTest {
         assertThat(rates(Optional.of(FRAUD), Duration.ofDays(1)))
                 .extracting(rate -> rate.region().map(Region::value).orElse("all") + " " + rate.rollouts().good())
                 .containsExactly("all 0", "ap-south 1", "eu-west 0");
+    }
+
+    @Test
+    void a_rollout_in_which_a_region_finds_harm_late_has_not_succeeded_as_a_whole() {
+        RolloutId rollout = town.rollout(Town.V2, Town.AP, Town.US);
+        List.of(Town.AP, Town.US).forEach(region -> town.promote(rollout, region));
+        town.rollout(Town.V3, Town.EU);
+        assertThat(town.rollout(rollout).state()).isEqualTo(Rollout.State.SUCCEEDED);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.US));
+        assertThat(rollouts()).containsExactly("all 2 of 2", "ap-south 2 of 2", "eu-west 1 of 1", "us-east 2 of 2");
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
+        assertThat(rollouts()).containsExactly("all 1 of 2", "ap-south 1 of 2", "eu-west 1 of 1", "us-east 2 of 2");
     }
 
     @Test
