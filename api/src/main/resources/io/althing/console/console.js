@@ -56,6 +56,8 @@ function localize(page) {
 }
 
 function replace(fresh) {
+  // a form's script runs only when the page is loaded
+  if (fresh.querySelector('form.form')) { location.reload(); return; }
   localize(fresh);
   // a version's name or a policy's region, without the state beside it
   const subject = details => details.closest('tr, section').querySelector('b, h2').firstChild.textContent;

@@ -50,6 +50,18 @@ class OpenTabTest {
     }
 
     @Test
+    void a_form_works_that_appears_after_a_sign_in_in_another_tab() throws Exception {
+        browser.open(region.base().resolve("/console/signin?next=/console/freeze#" + Town.APPROVER.id()).toString());
+        browser.await("location.pathname === '/console/freeze' && document.readyState === 'complete'");
+
+        browser.value("fetch('/console/signin', {method: 'POST', headers: {Authorization: 'Bearer "
+                + Town.OPERATOR.id() + "'}}); true");
+        browser.await("document.querySelector('#freeze') && document.readyState === 'complete'");
+
+        assertThat(browser.text()).contains("In your zone");
+    }
+
+    @Test
     void an_address_with_a_token_signs_in_where_the_tab_already_asks_for_one() throws Exception {
         browser.open(region.base().resolve("/console/signin").toString());
         browser.await("document.querySelector('#sign-in') && document.readyState === 'complete'");
