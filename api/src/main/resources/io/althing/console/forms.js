@@ -4,6 +4,7 @@ const fault = form.querySelector('[role=alert]');
 const field = name => form.elements[name].value.trim();
 const OWN = {'X-Requested-With': 'console'};
 const AGAIN = 'Press the button once more';
+const DOUBT = 'may have taken effect';
 
 // ---- asking the node ----
 
@@ -25,12 +26,13 @@ let unsettled = {};
 // The same again after no answer is the same request, with its first condition, and takes effect once.
 async function change(method, path, body, condition) {
   const text = JSON.stringify(body);
-  if (unsettled.text !== text) unsettled = {text, condition, key: crypto.getRandomValues(new Uint32Array(4)).join('-')};
+  if (unsettled.text !== text) unsettled = {...unsettled, text, condition, key: crypto.getRandomValues(new Uint32Array(4)).join('-')};
   const {status, said} = await ask(method, path, body, {'Idempotency-Key': unsettled.key, ...unsettled.condition});
   // a proxy's login page comes with 200, too
   if (status < 300 && said) return said;
   if (!(status >= 400) || (status >= 500 && !(said?.detail && [503, 507].includes(status)))) {
-    throw new Error(`${said?.detail ?? 'This node gave no answer'}. The change may have taken effect. ${AGAIN}; it takes effect only once`);
+    unsettled.open = true;
+    throw new Error(`${said?.detail ?? 'This node gave no answer'}. The change ${DOUBT}. ${AGAIN}; it takes effect only once`);
   }
   if (status < 500 && ![401, 429].includes(status)) unsettled = {};
   throw refusal(status, said);
@@ -47,7 +49,10 @@ function onSubmit(act) {
     button.disabled = true;
     fault.textContent = '';
     addEventListener('beforeunload', stay);
-    const next = await act().catch(why => { fault.textContent = why.message; });
+    const next = await act().catch(({message}) => {
+      // a refusal speaks for its own try only
+      fault.textContent = (unsettled.open && !message.includes(DOUBT) ? `Your earlier try ${DOUBT}, or may still do so. This one failed: ` : '') + message;
+    });
     removeEventListener('beforeunload', stay);
     button.disabled = false;
     if (next) location.href = next; else fault.scrollIntoView({block: 'nearest'});

@@ -62,6 +62,23 @@ class OpenTabTest {
     }
 
     @Test
+    void a_form_still_tells_of_a_try_without_an_answer_when_the_next_is_refused() throws Exception {
+        String fault = "document.querySelector('#freeze [role=alert]').textContent";
+        browser.open(region.base().resolve("/console/signin?next=/console/freeze#" + Town.OPERATOR.id()).toString());
+        browser.await("location.pathname === '/console/freeze' && document.readyState === 'complete'");
+        browser.type("[name=reason]", "sale");
+
+        browser.value("window.fetch = () => Promise.reject(); true");
+        browser.press("Freeze");
+        browser.await(fault);
+        browser.value("window.fetch = async () => Response.json({detail: 'no quorum'}, {status: 503}); true");
+        browser.press("Freeze");
+        browser.await(fault + ".includes('no quorum')");
+
+        assertThat(browser.value(fault).asText()).contains("earlier try may have taken effect");
+    }
+
+    @Test
     void an_address_with_a_token_signs_in_where_the_tab_already_asks_for_one() throws Exception {
         browser.open(region.base().resolve("/console/signin").toString());
         browser.await("document.querySelector('#sign-in') && document.readyState === 'complete'");
