@@ -265,6 +265,8 @@ function editPolicy() {
   const draft = JSON.parse(sessionStorage.getItem(key)) ?? {text: original, base: digest};
   const CHANGED = 'Another file was proposed since you began this edit';
   let timer;
+  // the other file that the question on the screen is about
+  let questioned;
   text.value = draft.text;
 
   async function check() {
@@ -273,7 +275,7 @@ function editPolicy() {
     if (!said?.faults) throw status ? refusal(status, said) : new Error('This node does not answer');
     // a try without an answer may have proposed this text
     if (said.proposed === said.typed) draft.base = said.proposed;
-    if ((said.proposed ?? '') !== draft.base) said.warnings.unshift(`${CHANGED}, and your text lacks its changes. "Discard my changes" shows that file.`);
+    if ((said.proposed ?? '') !== draft.base) said.warnings.unshift(`${CHANGED}, and your text may lack its changes. "Discard my changes" shows that file.`);
     if (asked === text.value) showCheck(said, text);
     return said;
   }
@@ -288,6 +290,7 @@ function editPolicy() {
   text.addEventListener('input', () => {
     if (text.value === original) sessionStorage.removeItem(key); else sessionStorage.setItem(key, JSON.stringify({...draft, text: text.value}));
     fault.textContent = '';
+    questioned = undefined;
     clearTimeout(timer);
     timer = setTimeout(recheck, 300);
   });
@@ -298,8 +301,8 @@ function editPolicy() {
   onSubmit(async () => {
     const {proposal, proposed = '', revision} = await check();
     if (!proposal) throw new Error('Mend the faults first');
-    if (proposed !== draft.base) {
-      draft.base = proposed;
+    if (proposed !== draft.base && proposed !== questioned) {
+      questioned = proposed;
       // to repeat an earlier try that took effect would replace nothing
       unsettled = {};
       throw new Error(`${CHANGED}. To replace it with yours, press the button once more`);

@@ -49,6 +49,11 @@ class PolicyEditorTest {
             browser.await(FAULT + ".includes('try 2')");
             assertThat(browser.value(FAULT).asText())
                     .contains("on " + region.as(Town.ADMIN).get("/v1/policies/global").etag());
+
+            browser.value("document.querySelector('[name=text]').dispatchEvent(new Event('input'))");
+            browser.press("Propose");
+            browser.await(FAULT);
+            assertThat(browser.value(FAULT).asText()).as("after more typing").contains("Another file was proposed");
         }
     }
 }
