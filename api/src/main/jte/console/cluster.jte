@@ -21,7 +21,7 @@
 <p>${agent.name()}: @if(agent.silent())<span class="bad">not heard</span> in the last 30 s@elseif(agent.trouble().isEmpty())<span class="good">up</span>@else<span class="doubtful">${agent.trouble()}</span>@endif
 @if(agent.heard().isPresent())<span class="note">last report @template.console.time(at = agent.heard().get())</span>@endif</p>
 @endfor
-@for(String advice : place.advice())<p class="doubtful">${advice}</p>@endfor
+@for(String advice : place.advice())<p class="doubtful">@template.console.sentence(words = advice)</p>@endfor
 </article>
 @endfor
 </div></section>

@@ -1,5 +1,4 @@
 @import io.althing.console.Journey
-@import io.althing.console.Phrase
 @import io.althing.page.Words
 @param Journey journey
 @if(journey.parts().isEmpty())<p class="empty">${journey.rollout().why()}</p>@endif
@@ -7,6 +6,6 @@
 <div class="journey">
 <h3>${part.region().value()} <small>${part.phase()}@if(part.share() > 0) · ${Words.share(part.share())}@endif</small></h3>
 <ol class="steps">@for(var step : part.steps())<li class="${step.state()}" aria-current="${step.state().equals("now") ? "step" : null}">${step.words()}@if(!step.pause().isEmpty())<small>${step.pause()}</small>@endif</li>@endfor</ol>
-@if(!part.waits().isEmpty())<p class="waits">@for(var phrase : Phrase.of(part.waits()))@if(phrase.time().isPresent())@template.console.time(at = phrase.time().get())@else${phrase.words()}@endif@endfor</p>@endif
+@if(!part.waits().isEmpty())<p class="waits">@template.console.sentence(words = part.waits())</p>@endif
 </div>
 @endfor

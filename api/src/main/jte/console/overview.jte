@@ -5,7 +5,7 @@
 <div class="heading"><h1>Overview</h1><a class="button" href="/console/freeze">Freeze rollouts</a></div>
 @if(!page.needs().isEmpty())
 <section class="needs" aria-labelledby="needs"><h2 id="needs">Needs a person</h2>
-<ul>@for(var need : page.needs())<li><a href="${need.link()}">${need.words()}</a></li>@endfor</ul></section>
+<ul>@for(var need : page.needs())<li><a href="${need.link()}">@template.console.sentence(words = need.words())</a></li>@endfor</ul></section>
 @endif
 @if(!page.freezes().isEmpty())
 <section aria-labelledby="freezes"><h2 id="freezes">Freezes</h2>

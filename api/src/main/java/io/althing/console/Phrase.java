@@ -8,12 +8,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A piece of one of the registry's sentences, which write the end of a freeze or a window in ISO 8601.
+ * A piece of one of the registry's sentences, which write times in ISO 8601.
  *
  * @param time what the piece says, if it is such a time
  */
 public record Phrase(String words, Optional<Instant> time) {
-    private static final Pattern TIME = Pattern.compile("(?<=until )[0-9-]{10}T[0-9:.]+Z");
+    private static final Pattern TIME = Pattern.compile("(?<=until |since )[0-9-]{10}T[0-9:.]+Z");
 
     /** The pieces, in their order. */
     public static List<Phrase> of(String sentence) {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,12 @@ class TimeZoneTest {
                 browser.await("document.querySelector('.story').innerText.includes('digits')");
                 assertLocalTime(browser);
                 freezesUntilALocalTime(browser);
+
+                region.propose(Town.OPERATOR, new Command.DeclareRegionAbsent(Town.AP, "fire"));
+                for (String page : List.of("/", "/console/cluster")) {
+                    browser.open(region.base().resolve(page).toString());
+                    assertThat(browser.text()).containsPattern("\\(fire\\) since [0-9 :-]+ \\([0-9 :-]+ UTC\\)");
+                }
             }
             browser.await("!document.querySelector('#silence').hidden");
             assertThat(browser.text()).containsPattern("since [0-9 :-]+ \\([0-9 :-]+ UTC\\)");

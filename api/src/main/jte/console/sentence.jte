@@ -1,0 +1,3 @@
+@import io.althing.console.Phrase
+@param String words
+@for(var phrase : Phrase.of(words))@if(phrase.time().isPresent())@template.console.time(at = phrase.time().get())@else${phrase.words()}@endif@endfor
