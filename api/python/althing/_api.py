@@ -6,6 +6,7 @@ import re
 import time
 import uuid
 from collections.abc import Callable
+from typing import Union
 
 from . import _values
 from ._cluster import Cluster
@@ -23,6 +24,7 @@ _DEADLINE_SECONDS = 10
 _FIRST_READ_SECONDS = 2
 _UPLOAD_SILENCE_SECONDS = 120
 
+Key = Union[str, int, uuid.UUID]
 # Takes a region's address, and whether this is the first turn of the regions.
 _Send = Callable[[str, bool], Answer]
 
@@ -40,10 +42,9 @@ class Api:
 
         return self._in_turn(send, None)
 
-    def post(self, path: str, body: Json, key: str | None) -> Json:
+    def post(self, path: str, body: Json, key: Key | None) -> Json:
         chosen = key is not None
-        if key is None:
-            key = str(uuid.uuid4())
+        key = str(key if chosen else uuid.uuid4())
         if not re.fullmatch(r"[!-~]+", key):
             raise InvalidInput(f"the key {key!r} must be of ASCII letters, digits and signs, without blanks")
         headers = {"Content-Type": "application/json", "Idempotency-Key": key}

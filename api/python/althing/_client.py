@@ -12,7 +12,7 @@ from typing import Any
 from urllib.parse import quote
 
 from . import _files, _labels, _values, _watch
-from ._api import Api
+from ._api import Api, Key
 from ._cluster import Cluster
 from ._errors import AlreadyExists, AlthingError, InvalidInput, Refused, TimedOut, Unavailable
 from ._records import Json, Rollback, Rollout, Version, rollout_of, version_of
@@ -46,7 +46,7 @@ class Client:
         return f"althing.Client({str(self._cluster.file)!r})"
 
     def create_model(
-        self, model: str, *, owner: str = "", description: str = "", if_missing: bool = False, key: str | None = None
+        self, model: str, *, owner: str = "", description: str = "", if_missing: bool = False, key: Key | None = None
     ) -> None:
         """Creates a model. With `if_missing`, one that exists stays as it is."""
         try:
@@ -69,7 +69,7 @@ class Client:
         schema: Json | None = None,
         wait: bool = True,
         timeout: float = 3600,
-        key: str | None = None,
+        key: Key | None = None,
     ) -> Version:
         """Uploads a model's file and registers it. With `wait`, returns once the version can be rolled out.
 
@@ -138,7 +138,7 @@ class Client:
         return version_of(self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(version)}"))
 
     def start_rollout(
-        self, model: str, version: str, *, regions: Iterable[str] | None = None, reason: str = "", key: str | None = None
+        self, model: str, version: str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
     ) -> Rollout:
         """Requests a rollout, by default to every region. Any `reason` overrides a version's quarantine."""
         body = _given(model=model, version=str(version), regions=_regions(regions), reason=reason)
@@ -186,7 +186,7 @@ class Client:
         reason: str,
         to: str | None = None,
         regions: Iterable[str] | None = None,
-        key: str | None = None,
+        key: Key | None = None,
     ) -> Rollback:
         """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
         path = f"/v1/models/{_segment(model)}"

@@ -130,6 +130,11 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.NotFound, "try again with another"):
             self.client.start_rollout(self.model, "v1", key=self.model)
 
+    def test_a_key_may_be_a_uuid(self):
+        key = uuid.uuid4()
+        self.client.create_model(self.model, key=key)
+        self.client.create_model(self.model, key=str(key))
+
     def test_the_schema_is_the_one_that_the_command_line_registers(self):
         self.client.create_model(self.model)
         with self.assertWarnsRegex(UserWarning, "without examples"):
