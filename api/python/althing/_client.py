@@ -209,8 +209,8 @@ class Client:
         """Sends labels to the agent that answered the requests, and returns how many got each status.
 
         `labels` maps request ids to labels, as a dict or a pandas Series. It may also be one dict, a list of dicts
-        or a DataFrame, with requestId or unit, and label or values. `to` is a region, or the address of an agent's
-        operations port. Without a `token`: ALTHING_OPERATIONS_TOKEN, or `operations` in tokens.json.
+        or a pandas or Polars DataFrame, with requestId or unit, and label or values. `to` is a region, or the address
+        of an agent's operations port. Without a `token`: ALTHING_OPERATIONS_TOKEN, or `operations` in tokens.json.
         """
         return _labels.send(self._cluster, model, labels, to, token)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any
 
 from . import _values
@@ -41,16 +42,19 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
 
 
 def _items(labels: Any) -> list[dict[str, Any]]:
-    if hasattr(labels, "columns"):
+    if hasattr(labels, "to_dicts"):
+        return list(labels.to_dicts())
+    if hasattr(labels, "columns") and hasattr(labels, "to_dict"):
         return list(labels.to_dict("records"))
     if hasattr(labels, "items"):
         if "requestId" in labels or "unit" in labels:
             return [dict(labels.items())]
         return [{"requestId": request, "label": label} for request, label in labels.items()]
-    items = list(labels)
-    if not all(isinstance(item, dict) for item in items):
-        raise InvalidInput('give labels by their requests\' ids, as dict(zip(ids, labels)), or as [{"requestId": ...}]')
-    return items
+    if isinstance(labels, Iterable):
+        items = list(labels)
+        if all(isinstance(item, dict) for item in items):
+            return items
+    raise InvalidInput('give labels by their requests\' ids, as dict(zip(ids, labels)), or as [{"requestId": ...}]')
 
 
 def _address(cluster: Cluster, agent: str) -> str:

@@ -14,6 +14,7 @@ import urllib.request
 import uuid
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from types import SimpleNamespace
 
 import althing
 
@@ -117,6 +118,12 @@ class ClientTest(unittest.TestCase):
         self.assertEqual("2", self.client.rollback(self.model, 2, reason="a doubt").version)
         with self.assertRaisesRegex(althing.RolloutFailed, "a doubt"):
             self.client.watch(rollout, timeout=90, progress=None)
+
+    def test_labels_may_be_a_table_that_gives_its_rows_as_polars_does(self):
+        table = SimpleNamespace(columns=["requestId", "label"], to_dicts=lambda: [{"requestId": "r-1", "label": 1}])
+        self.assertEqual(1, self.client.send_labels(self.model, table, to=US["region"])["unknown"])
+        del table.to_dicts
+        self.assertRaises(althing.InvalidInput, self.client.send_labels, self.model, table, to=US["region"])
 
     def test_refusals_have_their_kinds(self):
         self.assertRaises(althing.NotFound, self.client.register, self.model, "v1", CLASSIFIER, examples=EXAMPLES)
