@@ -50,4 +50,5 @@ def texts(values: Mapping[str, Any]) -> dict[str, str]:
 
 def _text(value: Any) -> str:
     # as a Python float, NumPy's float32 0.95 would be 0.949999988079071
-    return str(value if getattr(value, "dtype", None) == "float32" and value.shape == () else plain(value))
+    single = getattr(value, "shape", None) == () and getattr(value, "dtype", None) == "float32"
+    return str(value if single else plain(value))

@@ -148,11 +148,12 @@ class ClientTest(unittest.TestCase):
             version = self.client.register(self.model, "v1", CLASSIFIER, wait=False)
         self.assertEqual([[-1], [-1, 3]], [output["shape"] for output in version.schema["outputs"]])
 
-    def test_a_parameter_may_be_a_class_of_arrays(self):
+    def test_a_parameter_may_be_a_class_of_arrays_or_have_a_dtype(self):
         self.client.create_model(self.model)
-        lineage = {"parameters": {"dtype": array.array}}
+        parameters = {"dtype": array.array, "encoder": SimpleNamespace(dtype="float32")}
+        lineage = {"parameters": parameters}
         version = self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES, lineage=lineage, wait=False)
-        self.assertEqual({"dtype": str(array.array)}, version.lineage["parameters"])
+        self.assertEqual({name: str(value) for name, value in parameters.items()}, version.lineage["parameters"])
 
     def test_booleans_in_numeric_inputs_are_sent_as_numbers(self):
         self.client.create_model(self.model)
