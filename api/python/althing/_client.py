@@ -68,7 +68,7 @@ class Client:
         format: str = "onnx",
         schema: Json | None = None,
         wait: bool = True,
-        timeout: float = 3600,
+        timeout: float | None = 3600,
         key: Key | None = None,
     ) -> Version:
         """Uploads a model's file and registers it. With `wait`, returns once the version can be rolled out.
@@ -97,7 +97,7 @@ class Client:
         holders = {each: self._upload(each) for each in files}
         registered = version_of(self._api.post(path + "/versions", body, key))
         self._gather(holders)
-        return self._ready(registered, timeout) if wait else registered
+        return self._ready(registered, math.inf if timeout is None else timeout) if wait else registered
 
     def _upload(self, file: _files.File) -> str | None:
         self._api.upload(file)
@@ -153,7 +153,7 @@ class Client:
         self,
         rollout: Rollout | str,
         *,
-        timeout: float = math.inf,
+        timeout: float | None = None,
         until_monitored: bool = False,
         progress: Callable[[str], object] | None = _print,
     ) -> Rollout:
@@ -174,7 +174,7 @@ class Client:
                 if self._api.region is None or time.monotonic() - answered >= _OUTAGE_SECONDS:
                     raise
                 told = _tell(progress, ["no region answers now; still watching"], told)
-            if time.monotonic() - start >= timeout:
+            if timeout is not None and time.monotonic() - start >= timeout:
                 raise TimedOut(f"the rollout has not ended after {timeout:g} s and goes on; watch it again\n{rollout}")
             time.sleep(_POLL_SECONDS)
 

@@ -112,7 +112,7 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.NotPermitted, "ALTHING_OPERATIONS_TOKEN"):
             self.client.send_labels(self.model, {"r-1": 1}, to=US["operations"], token=TOKENS["operator"])
 
-        self.client.register(self.model, 2, CLASSIFIER.read_bytes(), examples=EXAMPLES)
+        self.client.register(self.model, 2, CLASSIFIER.read_bytes(), examples=EXAMPLES, timeout=None)
         rollout = self.client.start_rollout(self.model, 2, regions=[US["region"]])
         act("approver-1", self.client.rollout(rollout), "approve")
         self.assertEqual("2", self.client.rollback(self.model, 2, reason="a doubt").version)
