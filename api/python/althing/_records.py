@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -64,7 +65,9 @@ class Rollout:
 
     def __str__(self) -> str:
         head = f"rollout {self.id}: {self.model} {self.version}: {self.state}" + (f" ({self.why})" if self.why else "")
-        return "\n".join([head, *(f"  {region}: {part}" for region, part in self.regions.items())])
+        lines = [head, *(f"  {region}: {part}" for region, part in self.regions.items())]
+        # reasons are written by other people, and could command a terminal
+        return "\n".join(re.sub(r"[\x00-\x1f\x7f-\x9f]", "?", line) for line in lines)
 
 
 def rollout_of(raw: Json) -> Rollout:

@@ -115,8 +115,8 @@ class ClientTest(unittest.TestCase):
         self.client.register(self.model, 2, CLASSIFIER.read_bytes(), examples=EXAMPLES, timeout=None)
         rollout = self.client.start_rollout(self.model, 2, regions=[US["region"]])
         act("approver-1", self.client.rollout(rollout), "approve")
-        self.assertEqual("2", self.client.rollback(self.model, 2, reason="a doubt").version)
-        with self.assertRaisesRegex(althing.RolloutFailed, "a doubt"):
+        self.assertEqual("2", self.client.rollback(self.model, 2, reason="a \x1b[2Jdoubt").version)
+        with self.assertRaisesRegex(althing.RolloutFailed, r"a \?\[2Jdoubt"):
             self.client.watch(rollout, timeout=90, progress=None)
 
     def test_labels_may_be_a_table_that_gives_its_rows_as_polars_does(self):
