@@ -217,7 +217,7 @@ public final class Althing {
             if (ProgramErrors.wanted(parsed.originalArgs().toArray(String[]::new))) {
                 ProgramErrors.print(line.getErr(), error, exit);
             } else {
-                line.getErr().println("althing: " + error.text());
+                line.getErr().println("althing: " + TerminalWriter.harmless(error.text()));
             }
             if (System.getenv("ALTHING_TRACE") != null) {
                 e.printStackTrace(line.getErr());

@@ -29,7 +29,7 @@ public final class TextTable {
 
     /** Adds a row; cells are printed by their {@code toString}. */
     public TextTable row(Object... cells) {
-        rows.add(List.of(cells).stream().map(cell -> cell.toString().replaceAll("\\p{Cntrl}", "?")).toList());
+        rows.add(List.of(cells).stream().map(cell -> cell.toString().replaceAll("\\p{Cc}", "?")).toList());
         return this;
     }
 

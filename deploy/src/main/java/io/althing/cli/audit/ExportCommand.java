@@ -79,7 +79,7 @@ final class ExportCommand implements Callable<Integer> {
         logs.warnOfUncovered(cluster, log, size, wanted.until());
         AuditExport export = new AuditExport(new BundleEntries(log.tiles(), size), size, wanted.alongTheLog());
         if (out.isEmpty() || isStandardOutput(out.get())) {
-            write(export, new Lines(cluster.out()));
+            write(export, new Lines(cluster.verbatim()));
             // System.out keeps its failures from the writer around it
             if (cluster.out().checkError() || System.out.checkError()) {
                 throw new UserError(ExitCode.REFUSED, "the export is not whole: standard output is full or closed");

@@ -5,6 +5,7 @@ import io.althing.cli.options.Output;
 import io.althing.cli.options.TimeOption;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
+import io.althing.client.TerminalWriter;
 import io.althing.client.UserError;
 import io.althing.local.ClusterHome;
 import java.io.IOException;
@@ -137,7 +138,7 @@ public final class LogsCommand implements Callable<Integer> {
         } else {
             String before = source + " ".repeat(width - source.length() + 2);
             output.text(out -> next.entry().lines()
-                    .forEach(line -> out.println(before + line.replaceAll("[\\p{Cc}&&[^\t]]", "?"))));
+                    .forEach(line -> out.println(before + TerminalWriter.harmless(line))));
         }
     }
 }

@@ -9,6 +9,7 @@ import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
+import io.althing.client.TerminalWriter;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
 import io.althing.local.ClusterHome;
@@ -238,8 +239,13 @@ public final class ClusterOptions {
         return format != Format.text;
     }
 
-    /** Where answers go. */
+    /** Where answers go. A person gets no control characters. */
     public PrintWriter out() {
+        return json() ? verbatim() : TerminalWriter.harmless(verbatim());
+    }
+
+    /** The output, for the content of a file. */
+    public PrintWriter verbatim() {
         return mixee.commandLine().getOut();
     }
 
@@ -250,12 +256,12 @@ public final class ClusterOptions {
 
     /** Where a person reads: the output, unless a program reads that. */
     public PrintWriter toPerson() {
-        return json() ? err() : out();
+        return json() ? TerminalWriter.harmless(err()) : out();
     }
 
     /** Tells how long work goes on, beside the output. */
     public void progress(String line) {
-        err().println(line);
+        err().println(TerminalWriter.harmless(line));
         err().flush();
     }
 
