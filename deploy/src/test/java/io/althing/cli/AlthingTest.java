@@ -282,9 +282,13 @@ class AlthingTest extends AlthingSetUp {
     void a_write_is_asked_of_the_next_region_under_the_same_key_when_the_first_has_no_quorum() {
         us.answer("POST /v1/models/digits/rollback", 503, "{\"title\":\"No quorum\",\"type\":\"x/no-quorum\"}");
         eu.answer("POST /v1/models/digits/rollback", 200, "{\"regions\":[\"us-east\"],\"auditIndex\":7}");
+        // else the second region would come first whenever it shows its quorum sooner
+        eu.answer("GET /v1/models", 503, "{\"title\":\"No quorum\",\"type\":\"x/no-quorum\"}");
         assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
-        assertThat(Stream.concat(us.asked.stream(), eu.asked.stream()).filter(asked -> asked.line().startsWith("POST"))
-                .map(FakeRegion.Asked::key)).hasSize(2).containsOnly(eu.asked.element().key());
+        var keys = Stream.concat(us.asked.stream(), eu.asked.stream()).filter(asked -> asked.line().startsWith("POST"))
+                .map(FakeRegion.Asked::key).toList();
+        assertThat(keys).hasSize(2).containsOnly(keys.getFirst());
+        assertThat(keys.getFirst()).isNotBlank();
     }
 
     @Test
