@@ -212,6 +212,21 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return answer.status() == MISSING ? Stream.empty() : answer.orThrow().json().path("items").valueStream();
     }
 
+    /** Whether each of the file's regions is meant to serve its version and no other. */
+    boolean isServed(ApiClient client) {
+        List<String> having = targets(client).filter(target -> !target.hasNonNull("canary")
+                && Views.text(target, "stable").equals(asked.version().value()))
+                .map(target -> Views.text(target, "region")).toList();
+        return !having.isEmpty() && regions(client).allMatch(having::contains);
+    }
+
+    private Stream<String> regions(ApiClient client) {
+        return asked.regions().isEmpty()
+                ? Listing.all(client, "/v1/regions").path("items").valueStream()
+                        .filter(region -> !ClusterPolicies.isIdle(region)).map(region -> Views.text(region, "region"))
+                : asked.regions().stream().map(Region::value);
+    }
+
     private Map<String, Long> stopped(ApiClient client, Predicate<JsonNode> which) {
         Map<String, Long> stopped = new TreeMap<>();
         targets(client).filter(target -> !target.hasNonNull("stable") && !target.hasNonNull("canary")).filter(which)

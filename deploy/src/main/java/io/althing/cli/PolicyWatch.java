@@ -343,7 +343,12 @@ final class PolicyWatch {
                     Optional.ofNullable(ahead.get(file.asked().model())).ifPresent(earlier -> {
                         throw new Holdup.NotYet("waits for " + earlier + ", which came first");
                     });
-                    new Recovering(client, file, clock.instant()).rollout().ifPresent(former -> {
+                    Optional<String> recovering = new Recovering(client, file, clock.instant()).rollout();
+                    if (recovering.isPresent() && file.isServed(client)) {
+                        // if it waited, it would replace the version that somebody rolls out next
+                        return "starts nothing, since its regions serve " + file.asked().version() + " already";
+                    }
+                    recovering.ifPresent(former -> {
                         throw new Holdup.NotYet("waits until users have recovered from rollout " + former
                                 + " (to start at once: " + file.command() + "; they then count as not recovered)");
                     });

@@ -31,6 +31,7 @@ class WaitingFilesTest {
     private final FakeRegion us = new FakeRegion("us-east").answer(START, 409, "{\"rule\":\"rollout-in-flight\"}");
     private final List<String> said = new ArrayList<>();
     private final PolicyWatch watch;
+    private final Path file;
 
     WaitingFilesTest(@TempDir Path dir) throws IOException {
         ApiClient client = ApiClient.of(
@@ -40,7 +41,7 @@ class WaitingFilesTest {
                 said::add);
         Files.copy(Path.of("policies", "eu-west.yaml"), dir.resolve("eu-west.yaml"));
         look();
-        Files.writeString(dir.resolve("v2.yaml"), """
+        file = Files.writeString(dir.resolve("v2.yaml"), """
                 apiVersion: althing.io/v1
                 kind: Rollout
                 metadata: {name: digits}
@@ -147,6 +148,29 @@ class WaitingFilesTest {
         rolloutOfV1Is(laterState, laterRecovery);
         look();
         assertThat(said).last().asString().contains("started rollout NEW");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [eu-west] | null | false | its regions serve v2 already
+            [eu-west] | {}   | false | started rollout NEW
+            all       | null | true  | its regions serve v2 already
+            all       | null | false | started rollout NEW""")
+    void a_revert_that_the_rollback_has_fulfilled_does_not_wait_to_replace_the_next_version(String regions,
+            String canary, boolean usEastIsOnHold, String outcome) throws IOException {
+        Files.writeString(file, Files.readString(file).replace("regions: [eu-west], ",
+                regions.equals("all") ? "" : "regions: " + regions + ", "));
+        rolloutOfV1Is("rolled-back", "watching");
+        us.answer(START, 201, "{\"id\":\"NEW\"}").answer(SERVING, 200, """
+                {"items": [{"region": "eu-west", "stable": "v2", "canary": %s}]}""".formatted(canary))
+                .answer("GET /v1/regions", 200, """
+                        {"items": [{"region": "eu-west"}, {"region": "us-east", "paused": %s}]}"""
+                        .formatted(usEastIsOnHold));
+        look();
+        euWestServes("v3", "v1 recovered 09; v3 succeeded 13");
+        look();
+
+        assertThat(said).last().asString().contains(outcome);
     }
 
     /** eu-west went back by itself at that time, and watches for ten minutes at most; it is given up after five more. */
