@@ -13,6 +13,7 @@ final class Breakdown {
     private static final double MOST = 0.5;
     private static final double NEARLY_ALL = 0.9;
 
+    private final String counted;
     private Visits.Count stable = Visits.Count.NONE;
     private Visits.Count canary = Visits.Count.NONE;
     private Optional<String> found = Optional.empty();
@@ -22,6 +23,11 @@ final class Breakdown {
     private boolean silent;
     /** The first check after a restart repeats earlier answers, so it ends no silence. */
     private boolean silentBeforeRestart;
+
+    /** @param counted what the visits are of, for people */
+    Breakdown(String counted) {
+        this.counted = counted;
+    }
 
     /** Goes on from what {@link #found} and {@link #health} gave before a restart. */
     void resume(Optional<String> before, boolean wasSilent) {
@@ -44,7 +50,7 @@ final class Breakdown {
         boolean answers = share(canary) <= MOST;
         found = failsAlone(replaced)
                 ? Optional.of(
-                        "the version failed for " + canary.failed() + " of its last " + taken(canary) + " users")
+                        "the version failed for " + canary.failed() + " of its last " + taken(canary) + " " + counted)
                 : found.filter(before -> resumed || !answers);
         judged = !resumed && answers;
         resumed = false;

@@ -37,7 +37,7 @@ final class Hindrances {
     private final RolloutAnalysis.Subject subject;
     /** The versions whose latest answers had no latencies; a check without answers changes nothing. */
     private final Set<Arm> untimed = EnumSet.noneOf(Arm.class);
-    private final Breakdown breakdown = new Breakdown();
+    private final Breakdowns breakdown = new Breakdowns();
     private LabelTrust labels;
     private LabelTrust latestLabels = LabelTrust.NONE;
     private Room room = Room.UNKNOWN;
@@ -46,6 +46,7 @@ final class Hindrances {
     private Optional<String> missing = Optional.empty();
     private Optional<String> unequal = Optional.empty();
     private Optional<Duration> lastBucket = Optional.empty();
+    private boolean scraped;
     private boolean used;
     /** Whether the agent's own gateway has had nobody, not even a user whom it knows from before a restart. */
     private boolean unvisited = true;
@@ -87,7 +88,7 @@ final class Hindrances {
         room = visits.map(room::plus).orElse(Room.UNKNOWN);
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
                 new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
-        breakdown.check(placed || came.canary().arrivals() > 0 ? came : requests(windows));
+        breakdown.check(came, Optional.of(windows).filter(counts -> scraped && !placed));
         unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
@@ -106,13 +107,9 @@ final class Hindrances {
         counted = lacking.isEmpty();
     }
 
-    /** A router that sends no observations shows its failures only in a metrics server's counts. */
-    private static Visits requests(ArmWindows windows) {
-        return new Visits(requests(windows.stable()), requests(windows.canary()));
-    }
-
-    private static Visits.Count requests(ArmWindow arm) {
-        return new Visits.Count(arm.requests(), 0, 0, 0, Math.min(arm.errors(), arm.requests()), 0);
+    /** Notes whether a metrics server counts the windows' requests. */
+    void scraped(boolean byServer) {
+        scraped = byServer;
     }
 
     /** Whom the checks saw. */

@@ -34,6 +34,11 @@ public interface Observations {
         return Counting.UNITS;
     }
 
+    /** Whether a metrics server counts the requests, errors and latencies. */
+    default boolean scraped() {
+        return false;
+    }
+
     /**
      * Whether the numbers of the next check are at hand; requests may be under way, or another server is asked in the background, so ask again.
      */

@@ -88,6 +88,11 @@ public final class PrometheusObservations implements Observations {
     }
 
     @Override
+    public boolean scraped() {
+        return true;
+    }
+
+    @Override
     public void serves(ActualWeights actual) {
         parts.own().serves(actual);
         actual.stable().ifPresent(version -> parts.source().stable(actual.model(), version));

@@ -245,6 +245,7 @@ final class RolloutAnalyses {
         try {
             ArmWindows seen = numbers.apply(model, analysis.subject().rollout());
             boolean lacked = analysis.lacking().isPresent();
+            analysis.hindrances().scraped(observations.scraped());
             analysis.hindrances().unequal(observations.unequal(model));
             analysis.hindrances().lastBucket(observations.lastBucket(analysis.subject().rollout()));
             analysis.compared(observations.mirrored(model, analysis.subject().rollout()));

@@ -99,19 +99,41 @@ class BreakdownTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
-    @Test
-    void prometheus_shows_the_breakdown_where_a_router_sends_no_observations() {
-        try (var prometheus = new ScrapedGateways()) {
-            prometheus.counting = Observations.Counting.REQUESTS;
-            users.prometheus = Optional.of(prometheus);
-            users.reported = false;
-            world.station(AP).restart();
+    private ScrapedGateways scrapedRouter() {
+        var prometheus = new ScrapedGateways();
+        prometheus.counting = Observations.Counting.REQUESTS;
+        users.prometheus = Optional.of(prometheus);
+        world.station(AP).restart();
+        return prometheus;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void prometheus_shows_the_breakdown_where_a_router_reports_no_failures(boolean observations) {
+        try (var prometheus = scrapedRouter()) {
+            users.reported = observations;
+            users.failuresReported = false;
             RolloutId id = breaksDown("blueGreen: {keep: 10s}");
+            world.resume(id);
+            world.station(AP).restart();
+            world.passes(3_000);
+            assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
 
             users.failing = 0;
-            world.resume(id);
             world.passes(3_000);
             assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+        }
+    }
+
+    @Test
+    void prometheus_ends_no_breakdown_that_observations_show() {
+        try (var prometheus = scrapedRouter()) {
+            prometheus.countsErrors = false;
+            RolloutId id = breaksDown("blueGreen: {keep: 10s}");
+            world.resume(id);
+            users.reported = false;
+            world.passes(3_000);
+            assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
         }
     }
 

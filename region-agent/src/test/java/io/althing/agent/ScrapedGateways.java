@@ -15,6 +15,7 @@ final class ScrapedGateways implements AutoCloseable {
     Duration scrapeInterval = Duration.ZERO;
     boolean latencies = true;
     boolean countsStable = true;
+    boolean countsErrors = true;
     Observations.Counting counting = Observations.Counting.REQUESTS_OF_KNOWN_UNITS;
     /** Whether the last scrape failed, so that the server has no series. */
     volatile boolean down;
@@ -32,7 +33,7 @@ final class ScrapedGateways implements AutoCloseable {
     private volatile LongSupplier clock = () -> 0;
 
     void failed(Arm arm) {
-        errors[arm.ordinal()]++;
+        errors[arm.ordinal()] += countsErrors ? 1 : 0;
     }
 
     void answered(Arm arm, long nanos) {

@@ -41,6 +41,7 @@ final class Users {
     boolean foreignRouter;
     /** Whether that router sends observations. */
     boolean reported = true;
+    boolean failuresReported = true;
     /** Who counts requests, from the agent's next start on. */
     Optional<ScrapedGateways> prometheus = Optional.empty();
     private final FakeRouter router;
@@ -96,7 +97,7 @@ final class Users {
             return;
         }
         telemetry.arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout), Optional.of(arm)))
-                .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed, 2_000_000,
+                .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed && failuresReported, 2_000_000,
                         Optional.of(version).filter(answers -> !lost),
                         failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), RequestMetrics.NONE,
                         new RequestOutcome.Part(!away, 0, split.canary())));

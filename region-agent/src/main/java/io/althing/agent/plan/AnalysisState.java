@@ -79,7 +79,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         SOME, NONE, UNKNOWN
     }
 
-    /** Whether the canary fails for most of its latest users, new or not. */
+    /** Whether the canary fails for most of its latest users, new or not. A later value outweighs an earlier one. */
     public enum Health {
         /** It has had too few users since the agent started. */
         UNKNOWN, ANSWERS,
