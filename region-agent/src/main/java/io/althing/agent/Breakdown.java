@@ -17,11 +17,9 @@ final class Breakdown {
     private Visits.Count stable = Visits.Count.NONE;
     private Visits.Count canary = Visits.Count.NONE;
     private Optional<String> found = Optional.empty();
-    /** The first check after a restart repeats earlier visits without their failures, so it ends no breakdown. */
-    private boolean resumed;
     private boolean judged;
     private boolean silent;
-    /** The first check after a restart repeats earlier answers, so it ends no silence. */
+    /** The first check after a restart may lack its numbers, so only an answer in it ends a silence. */
     private boolean silentBeforeRestart;
 
     /** @param counted what the visits are of, for people */
@@ -34,12 +32,11 @@ final class Breakdown {
         found = before;
         silent = wasSilent;
         silentBeforeRestart = wasSilent;
-        resumed = true;
     }
 
     /** Takes in a check; those with few users are joined. */
     void check(Visits visits) {
-        silent = silentBeforeRestart || (visits.canary().arrivals() > 0 && answered(visits.canary()) == 0);
+        silent = (silentBeforeRestart || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0;
         silentBeforeRestart = false;
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
@@ -51,9 +48,8 @@ final class Breakdown {
         found = failsAlone(replaced)
                 ? Optional.of(
                         "the version failed for " + canary.failed() + " of its last " + taken(canary) + " " + counted)
-                : found.filter(before -> resumed || !answers);
-        judged = !resumed && answers;
-        resumed = false;
+                : found.filter(before -> !answers);
+        judged = answers;
         stable = Visits.Count.NONE;
         canary = Visits.Count.NONE;
     }

@@ -27,7 +27,7 @@ final class Breakdowns {
 
     /** @param scraped empty unless a metrics server counts a router's requests */
     void check(Visits came, Optional<ArmWindows> scraped) {
-        users.check(came);
+        users.check(came.sinceRestart().orElse(came));
         scraped.ifPresentOrElse(windows -> requests.check(new Visits(count(windows.stable()), count(windows.canary()))),
                 () -> requests.resume(Optional.empty(), false));
     }

@@ -44,7 +44,8 @@ final class StepVisits {
                 canaryVisits,
                 Optional.of(new Visits.Unvalued(unvalued, Math.min(valued, valuedOfStable)))
                         .filter(most -> unvalued > valuedEarlier + valued),
-                crossings.count());
+                crossings.count(),
+                Optional.of(new Visits(stable, canary)).filter(latest -> !beforeRestart.equals(Visits.NONE)));
         beforeRestart = Visits.NONE;
         run = troubled(check.canary()) > 0 ? 0 : run + check.canary().arrivals();
         long arrivals = recent.canary().arrivals();

@@ -9,14 +9,15 @@ import java.util.Optional;
  * @param canaryVisits the same users, once in each of the step's checks
  * @param unvalued those of them who are no evidence for business metrics, if they outnumber the rollout's users who are
  * @param crossed in this step
+ * @param sinceRestart if the counts repeat visits from before a restart, the others alone
  */
 public record Visits(Count stable, Count canary, Count canaryInStep, Count canaryVisits,
-        Optional<Unvalued> unvalued, Crossed crossed) {
+        Optional<Unvalued> unvalued, Crossed crossed, Optional<Visits> sinceRestart) {
     static final Visits NONE = new Visits(Count.NONE, Count.NONE);
 
     /** Where nothing is known of the step. */
     public Visits(Count stable, Count canary) {
-        this(stable, canary, Count.NONE, canary, Optional.empty(), new Crossed(0, 0, false));
+        this(stable, canary, Count.NONE, canary, Optional.empty(), new Crossed(0, 0, false), Optional.empty());
     }
 
     /**

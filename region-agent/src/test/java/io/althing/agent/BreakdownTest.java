@@ -62,6 +62,18 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
+    void the_first_check_after_a_restart_finds_a_breakdown() {
+        policy("blueGreen: {keep: 14s}", "interval: 4s, maxDuration: 60s",
+                "{name: error_rate, kind: rate, bad: increase}");
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(9);
+        world.station(AP).restart();
+        users.failing = 1;
+        world.passes(7_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+    }
+
+    @Test
     @Tag("long")
     void a_restart_of_a_standby_ends_no_breakdown() throws IOException {
         policy("blueGreen: {keep: 10s}", BRISK, "{name: error_rate, kind: rate, bad: increase}");
