@@ -277,6 +277,21 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
+    void a_restarted_standby_holds_up_a_version_that_has_never_answered_there() throws IOException {
+        policy("blueGreen: {keep: 10s}", BRISK, "{name: error_rate, kind: rate, bad: increase}");
+        Station standby = standby();
+        standby.users().regulars = 20;
+        standby.users().turnedAway = 1;
+        RolloutId id = rollsOutFor(13);
+        standby.restart();
+        world.passes(4_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+
+        standby.users().turnedAway = 0;
+        world.until("succeeded", () -> world.state(id) == Rollout.State.SUCCEEDED);
+    }
+
+    @Test
     void blue_green_keeps_the_previous_version_until_a_person_gives_it_up() {
         RolloutId id = breaksDown("blueGreen: {keep: 10s}");
         world.resume(id);

@@ -142,7 +142,10 @@ public final class RollCallPlan {
     static boolean holdsUp(RegionView.Part part, AnalysisState state) {
         boolean nobody = (state.visitors() != AnalysisState.Visitors.SOME && unused(state))
                 || (state.idle() && AnalysisPlan.overdue(part, state));
-        return AnalysisPlan.doubts(part, state) && !nobody;
+        // regular users whom the version has never answered are no evidence, and no arrivals after a restart
+        boolean unanswered = part.part().phase() == RegionRollout.Phase.MONITORING
+                && AnalysisPlan.keepsPrevious(part, state);
+        return AnalysisPlan.doubts(part, state) && (unanswered || !nobody);
     }
 
     private static boolean unusedInStep(AgentPlan.Situation now, AnalysisState state) {
