@@ -15,7 +15,7 @@ let answered = Date.now();
 
 // A button that is replaced while it is held down gets no click, and a form would lose its files.
 function still() {
-  return document.hidden || dialog.open || content.querySelector('form.form, input:focus, select:focus, button:active, a:active') || content.dataset.still;
+  return document.hidden || dialog.open || content.querySelector('form.form, button:active, a:active') || content.dataset.still;
 }
 
 // The same for a link, a field or a button in every version of the page, and another for a button that does something else.
@@ -66,7 +66,8 @@ function replace(fresh) {
   const typed = new Map([...content.querySelectorAll('input, select')].map(input => [input.name, input.value]));
   const focused = document.activeElement;
   patch(content, fresh);
-  for (const input of content.querySelectorAll('input, select')) input.value = typed.get(input.name) ?? input.value;
+  // a day that is half typed has no value, and setting that would empty it
+  for (const input of content.querySelectorAll('input, select')) if (typed.has(input.name) && typed.get(input.name) !== input.value) input.value = typed.get(input.name);
   if (focused.isConnected) return;
   [...content.querySelectorAll('[id], a, button, input')].find(each => identity(each) === identity(focused))?.focus({preventScroll: true});
 }

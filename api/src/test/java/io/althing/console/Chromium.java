@@ -211,6 +211,11 @@ final class Chromium implements AutoCloseable {
                 "windowsVirtualKeyCode", 13, "autoRepeat", held));
     }
 
+    /** Presses the key of a letter or digit. */
+    void key(String text) throws Exception {
+        ask("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", text, "text", text));
+    }
+
     void type(String selector, String text) throws Exception {
         value("document.querySelector(" + JSON.writeValueAsString(selector) + ").value = "
                 + JSON.writeValueAsString(text));

@@ -36,11 +36,15 @@ class OpenTabTest {
         browser.open("about:blank");
     }
 
+    private static void signInTo(String page) throws Exception {
+        browser.open(region.base().resolve("/console/signin?next=" + page + "#" + Town.OPERATOR.id()).toString());
+        browser.await("location.pathname === '" + page + "' && document.readyState === 'complete'");
+    }
+
     @Test
     void only_the_values_of_the_policy_that_was_unfolded_stay_unfolded() throws Exception {
         Moves.agreeOnPoliciesThatAskForApproval(region);
-        browser.open(region.base().resolve("/console/signin?next=/console/policies#" + Town.OPERATOR.id()).toString());
-        browser.await("location.pathname === '/console/policies' && document.readyState === 'complete'");
+        signInTo("/console/policies");
 
         browser.value("document.querySelector('summary').click(); document.querySelector('h1').textContent = 'old'");
         browser.await("document.querySelector('h1').textContent === 'Policies'");
@@ -64,8 +68,7 @@ class OpenTabTest {
     @Test
     void a_form_still_tells_of_a_try_without_an_answer_when_the_next_is_refused() throws Exception {
         String fault = "document.querySelector('#freeze [role=alert]').textContent";
-        browser.open(region.base().resolve("/console/signin?next=/console/freeze#" + Town.OPERATOR.id()).toString());
-        browser.await("location.pathname === '/console/freeze' && document.readyState === 'complete'");
+        signInTo("/console/freeze");
         browser.type("[name=reason]", "sale");
 
         browser.value("window.fetch = () => Promise.reject(); true");
@@ -76,6 +79,18 @@ class OpenTabTest {
         browser.await(fault + ".includes('no quorum')");
 
         assertThat(browser.value(fault).asText()).contains("earlier try may have taken effect");
+    }
+
+    @Test
+    void a_page_is_renewed_around_a_field_in_which_a_day_is_half_typed() throws Exception {
+        signInTo("/console/rollouts");
+        browser.value("document.querySelector('[name=since]').focus()");
+        browser.key("1");
+
+        browser.value("document.querySelector('h1').textContent = 'old'");
+        browser.await("document.querySelector('h1').textContent === 'Rollouts'");
+
+        assertThat(browser.value("document.activeElement.validity.badInput").asBoolean()).isTrue();
     }
 
     @Test
