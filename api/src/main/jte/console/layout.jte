@@ -26,9 +26,9 @@
 <p class="band" id="silence" role="alert" hidden></p>
 @endif
 <main id="content" tabindex="-1">
-@if(layout.silent().isPresent())
+<div id="cut-off">@if(layout.silent().isPresent())
 <p class="band" role="alert">This region has not heard the others for ${Words.duration(layout.silent().get())}. What you see may be old. For a rollback or another change, open the console of another region.</p>
-@endif
+@endif</div>
 ${content}
 </main>
 @if(layout.whole())

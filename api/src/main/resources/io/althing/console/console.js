@@ -101,7 +101,9 @@ async function show() {
     if (answer.status !== 304) {
       const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('#content');
       if (!fresh) throw new Error(`status ${answer.status}`);
-      if (!still()) {
+      if (still()) {
+        patch(content.querySelector('#cut-off'), fresh.querySelector('#cut-off'));
+      } else {
         replace(fresh);
         tag = answer.headers.get('ETag') ?? '';
       }

@@ -222,6 +222,10 @@ class ConsoleTest {
                 "console of another region");
         CUT_OFF.set(false);
         browser.await("!document.body.innerText.includes('has not heard the others')");
+        open("/console/freeze");
+        CUT_OFF.set(true);
+        browser.await("document.body.innerText.includes('has not heard the others')");
+        CUT_OFF.set(false);
     }
 
     @Test
