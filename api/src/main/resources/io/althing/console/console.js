@@ -93,7 +93,11 @@ async function show() {
       headers: {Accept: 'text/html', 'Althing-Part': 'content', ...known && {'If-None-Match': known}}, signal: AbortSignal.timeout(PATIENCE),
     });
     name(answer.headers.get('Althing-Reader'), answer.headers.get('Althing-Reader-Roles'));
-    if (answer.redirected) { if (!still()) location.href = answer.url; return; }
+    if (answer.redirected) {
+      if (!still()) { location.href = answer.url; return; }
+      refusal = 'your sign-in has ended. Sign in again in another tab';
+      throw new Error(refusal);
+    }
     if (answer.headers.get('Content-Type')?.startsWith('application/problem+json')) {
       refusal = (await answer.json()).detail;
       throw new Error(refusal);

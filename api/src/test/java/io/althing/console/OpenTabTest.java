@@ -94,6 +94,15 @@ class OpenTabTest {
     }
 
     @Test
+    void a_form_says_that_the_sign_in_has_ended() throws Exception {
+        signInTo("/console/freeze");
+
+        browser.forgetCookies();
+
+        browser.await("document.querySelector('#silence:not([hidden])')?.textContent.includes('sign-in has ended')");
+    }
+
+    @Test
     void an_address_with_a_token_signs_in_where_the_tab_already_asks_for_one() throws Exception {
         browser.open(region.base().resolve("/console/signin").toString());
         browser.await("document.querySelector('#sign-in') && document.readyState === 'complete'");
