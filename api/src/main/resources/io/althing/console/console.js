@@ -207,12 +207,12 @@ async function send() {
   // the dialog may belong to another button by now
   if (sent !== request) return;
   ok.disabled = false;
-  // 401 and 429 say nothing of an earlier try
-  if (done || (answer?.status >= 400 && answer.status < 500 && ![401, 429].includes(answer.status))) sent = {};
+  // a refusal settles only the tries under its key, and 401 and 429 settle none
+  if (done || (answer?.status >= 400 && answer.status < 500 && ![401, 429].includes(answer.status))) sent = {unsettled: sent.unsettled !== sent.key && sent.unsettled};
   if (!done) {
     reopen();
     fault.textContent = failure(answer, said, sent.unsettled);
-    sent.unsettled ||= leavesOpen(answer, said);
+    sent.unsettled ||= leavesOpen(answer, said) && sent.key;
     if (said?.rule === 'rolled-back-already' && !JSON.parse(body).version) offerServed(said.detail);
   } else if (post.endsWith('/rollback')) {
     await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);

@@ -31,10 +31,11 @@ async function change(method, path, body, condition) {
   // a proxy's login page comes with 200, too
   if (status < 300 && said) return said;
   if (!(status >= 400) || (status >= 500 && !(said?.detail && [503, 507].includes(status)))) {
-    unsettled.open = true;
+    unsettled.open ||= unsettled.key;
     throw new Error(`${said?.detail ?? 'This node gave no answer'}. The change ${DOUBT}. ${AGAIN}; it takes effect only once`);
   }
-  if (status < 500 && ![401, 429].includes(status)) unsettled = {};
+  // a refusal settles only the tries under its key
+  if (status < 500 && ![401, 429].includes(status)) unsettled = {open: unsettled.open !== unsettled.key && unsettled.open};
   throw refusal(status, said);
 }
 

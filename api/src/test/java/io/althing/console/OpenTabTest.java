@@ -79,6 +79,32 @@ class OpenTabTest {
         browser.await(fault + ".includes('no quorum')");
 
         assertThat(browser.value(fault).asText()).contains("earlier try may have taken effect");
+
+        browser.value("window.fetch = async () => Response.json({detail: 'no such model'}, {status: 400}); true");
+        browser.type("[name=models]", "digit");
+        browser.press("Freeze");
+        browser.await(fault + ".includes('no such model')");
+
+        assertThat(browser.value(fault).asText()).as("after an edit").contains("earlier try may have taken effect");
+    }
+
+    @Test
+    void a_dialog_still_tells_of_a_try_without_an_answer_when_another_reason_is_refused() throws Exception {
+        String fault = "document.querySelector('#ask-fault').textContent";
+        region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"fraud\"}");
+        signInTo("/console/models/fraud");
+        browser.press("Emergency rollback");
+        browser.type("#ask-words", "harm");
+
+        browser.value("window.fetch = () => Promise.reject(); true");
+        browser.press("Emergency rollback");
+        browser.await(fault);
+        browser.value("window.fetch = async () => Response.json({detail: 'not now'}, {status: 409}); true");
+        browser.type("#ask-words", "more harm");
+        browser.press("Emergency rollback");
+        browser.await(fault + ".includes('not now')");
+
+        assertThat(browser.value(fault).asText()).contains("earlier try may have taken effect");
     }
 
     @Test
