@@ -1,8 +1,8 @@
 // The sign-in page.
 const form = document.querySelector('#sign-in');
 
-// A link to a vote keeps its # on the way here.
-const place = () => location.hash.startsWith('#vote-') ? location.hash : '';
+// A link to a vote or to a page's content keeps its # on the way here.
+const place = () => /^#(vote-|content$)/.test(location.hash) ? location.hash : '';
 
 async function signIn(token) {
   // a header cannot hold these, so fetch would fail as if the node were away

@@ -129,6 +129,16 @@ class OpenTabTest {
     }
 
     @Test
+    void the_place_that_a_page_was_skipped_to_is_not_tried_as_a_token() throws Exception {
+        browser.open(region.base().resolve("/console/signin").toString());
+        browser.await("document.querySelector('#sign-in') && document.readyState === 'complete'");
+
+        assertThat(browser.value("new Promise(tell => { window.fetch = async () => tell('tried');"
+                + " addEventListener('hashchange', () => tell('left alone')); location.hash = 'content'; })").asText())
+                .isEqualTo("left alone");
+    }
+
+    @Test
     void an_address_with_a_token_signs_in_where_the_tab_already_asks_for_one() throws Exception {
         browser.open(region.base().resolve("/console/signin").toString());
         browser.await("document.querySelector('#sign-in') && document.readyState === 'complete'");
