@@ -136,8 +136,7 @@ public final class Words {
             case Event.WindowPassed e -> Optional.of(e.region() + " goes on outside its windows" + because(e.why()));
             case Event.PauseLifted e -> Optional.of(e.region() + ": a person ended the pause");
             case Event.RegionRolledBack e when e.gradual() -> Optional.of(
-                    e.region() + " rolls back in steps, so users may get the version a while longer"
-                            + because(e.why()));
+                    e.region() + " rolls back, in steps if its policy has a gradual rollback" + because(e.why()));
             case Event.RegionRolledBack e -> Optional.of(e.region() + " rolled back" + because(e.why()));
             case Event.RegionRecovery e when e.signature().isEmpty() ->
                 Optional.of(e.region() + ": not known whether users recovered");

@@ -55,7 +55,7 @@ class NarrationTest {
     @Test
     void a_version_that_leaves_in_steps_is_not_said_to_be_gone() throws Exception {
         assertThat(said("region-rolled-back", new Event.RegionRolledBack(ROLLOUT, US, true, true, 1, "slow")))
-                .contains("us-east rolls back in steps, so users may get the version a while longer: slow");
+                .contains("us-east rolls back, in steps if its policy has a gradual rollback: slow");
         assertThat(said("region-rolled-back", new Event.RegionRolledBack(ROLLOUT, US, true, false, 1, "slow")))
                 .contains("us-east rolled back: slow");
     }
