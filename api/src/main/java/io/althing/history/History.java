@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -171,8 +172,12 @@ public final class History {
         Map<RolloutId, Long> lastMoves = new HashMap<>();
         log.each(filter, Event.RolloutMoved.class).forEach(entry -> entry.events(Event.RolloutMoved.class)
                 .forEach(moved -> lastMoves.put(moved.rollout(), entry.auditIndex())));
+        Map<RolloutId, Set<Region>> harmed = log.each(filter, Event.LocalRollbackReported.class)
+                .flatMap(entry -> entry.events(Event.LocalRollbackReported.class)).filter(e -> e.rollback().harmful())
+                .collect(Collectors.groupingBy(Event.LocalRollbackReported::rollout,
+                        Collectors.mapping(Event.LocalRollbackReported::region, Collectors.toSet())));
         List<SuccessRates.Ended> all = new ArrayList<>();
-        lastMoves.forEach((id, end) -> read(state -> SuccessRates.Ended.of(state, id))
+        lastMoves.forEach((id, end) -> read(state -> SuccessRates.Ended.of(state, id, harmed))
                 .map(ended -> ended.confirmedIn(
                         region -> new RegionLog(log, ended.model(), region).served(ended.version(), end)))
                 .ifPresent(all::add));

@@ -55,11 +55,17 @@ final class SuccessRates {
             return succeeded && !promoted.containsValue(false);
         }
 
-        /** Empty if it goes on, or no region took a step. */
-        static Optional<Ended> of(RegistryState state, RolloutId id) {
+        /**
+         * Empty if it goes on, or no region took a step.
+         *
+         * @param harm the regions that reported harm in each rollout; one that no longer served the version by then stays promoted in the state
+         */
+        static Optional<Ended> of(RegistryState state, RolloutId id, Map<RolloutId, Set<Region>> harm) {
+            Set<Region> harmed = harm.getOrDefault(id, Set.of());
             List<RegionRollout> parts = state.all(Table.REGION_ROLLOUTS, id + "/");
             Map<Region, Boolean> promoted = parts.stream().filter(part -> part.step() >= 0)
-                    .collect(Collectors.toMap(RegionRollout::region, RegionRollout::full));
+                    .collect(Collectors.toMap(RegionRollout::region,
+                            part -> part.full() && !harmed.contains(part.region())));
             return state.get(Table.ROLLOUTS, id.value()).filter(rollout -> rollout.ended(parts) && !promoted.isEmpty())
                     .map(rollout -> new Ended(rollout.model(), rollout.version(),
                             rollout.state() == Rollout.State.SUCCEEDED, promoted));

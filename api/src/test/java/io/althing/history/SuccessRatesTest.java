@@ -182,6 +182,17 @@ class SuccessRatesTest {
     }
 
     @Test
+    void late_harm_counts_although_a_person_has_rolled_the_version_back_meanwhile() {
+        RolloutId rollout = town.rollout(Town.V2, Town.AP, Town.US);
+        List.of(Town.AP, Town.US).forEach(region -> town.promote(rollout, region));
+        town.rollout(Town.V3, Town.EU);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.does(Town.agent(Town.US), Papers.alone(Town.US, rollout, 1, false));
+        town.does(Town.agent(Town.AP), Papers.alone(Town.AP, rollout, 1, true));
+        assertThat(rollouts()).containsExactly("all 1 of 2", "ap-south 1 of 2", "eu-west 1 of 1", "us-east 2 of 2");
+    }
+
+    @Test
     void a_way_back_is_not_told_as_brought_by_the_rollout_of_another_model_that_the_same_hold_promotes() {
         town.does(Town.OPERATOR, new Command.CreateModel(FRAUD, "", "olga"));
         fraudInAp(Town.V2);
