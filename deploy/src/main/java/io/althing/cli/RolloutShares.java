@@ -37,7 +37,7 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
     String text(JsonNode part) {
         String weight = Views.percent(part.path("weightBasisPoints").asInt());
         if (lingers(part)) {
-            return part.path("gradual").asBoolean() ? "leaving in steps" : weight + ", not confirmed";
+            return part.path("gradual").asBoolean() ? "leaving, not confirmed" : weight + ", not confirmed";
         }
         return copied(part) ? "copies of " + weight : weight;
     }

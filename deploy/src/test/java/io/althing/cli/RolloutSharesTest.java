@@ -53,7 +53,7 @@ class RolloutSharesTest {
 
     @Test
     void a_version_that_users_still_get_is_not_shown_as_gone() {
-        assertThat(shown(BACK + true, STILL)).contains("leaving in steps").doesNotContain("0 %");
+        assertThat(shown(BACK + true, STILL)).contains("leaving, not confirmed").doesNotContain("0 %");
         assertThat(shown(BACK + false, STILL)).contains("0 %, not confirmed");
         assertThat(shown(BACK + true, "'actual': {'stable': 'v1'}")).contains("0 %  ");
     }
