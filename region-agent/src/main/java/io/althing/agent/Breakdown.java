@@ -38,6 +38,7 @@ final class Breakdown {
     void check(Visits visits) {
         silent = (silentBeforeRestart || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0;
         silentBeforeRestart = false;
+        judged &= answered(visits.canary()) > 0;
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
         long replaced = canary.failed() - canary.lost();

@@ -92,13 +92,14 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
-    void an_agent_that_takes_over_ends_the_monitoring_only_once_the_version_has_answered() throws IOException {
+    void an_agent_that_takes_over_ends_the_monitoring_only_once_the_version_has_answered_again() throws IOException {
         policy("blueGreen: {keep: 10s}", "interval: 1s, maxDuration: 60s",
                 "{name: error_rate, kind: rate, bad: increase}");
         Station standby = standby();
-        standby.users().perTick = 0;
         users.regulars = 100;
-        RolloutId id = rollsOutFor(6);
+        RolloutId id = rollsOutFor(3);
+        standby.users().perTick = 0;
+        world.passes(3_000);
         users.failing = 1;
         world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
         world.resume(id);

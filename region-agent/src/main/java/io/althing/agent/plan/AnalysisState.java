@@ -81,7 +81,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
 
     /** Whether the canary fails for most of its latest users, new or not. A later value outweighs an earlier one. */
     public enum Health {
-        /** It has had too few users since the agent started. */
+        /** It has had too few users since the agent started, or since a check in which it answered nobody. */
         UNKNOWN, ANSWERS,
         /** It answered none of the last check's users, and may be blameless, as while its server restarts. */
         SILENT, BROKEN_DOWN
