@@ -18,6 +18,7 @@ final class Breakdowns {
 
     private final Breakdown users = new Breakdown("users");
     private final Breakdown requests = new Breakdown(REQUESTS);
+    private boolean hasServer;
 
     /** Goes on from what {@link #found} and {@link #health} gave before a restart. */
     void resume(Optional<String> before, boolean wasSilent) {
@@ -27,6 +28,7 @@ final class Breakdowns {
 
     /** @param scraped empty unless a metrics server counts a router's requests */
     void check(Visits came, Optional<ArmWindows> scraped) {
+        hasServer = scraped.isPresent();
         users.check(came.sinceRestart().orElse(came));
         scraped.ifPresentOrElse(windows -> requests.check(new Visits(count(windows.stable()), count(windows.canary()))),
                 () -> requests.resume(Optional.empty(), false));
@@ -36,8 +38,11 @@ final class Breakdowns {
         return new Visits.Count(arm.requests(), 0, 0, 0, Math.min(arm.errors(), arm.requests()), 0);
     }
 
+    /** Beside a metrics server, observations may be sent for labels alone, so they do not show that the version answers. */
     Health health() {
-        return Collections.max(List.of(users.health(), requests.health()));
+        return hasServer && users.health() == Health.ANSWERS
+                ? requests.health()
+                : Collections.max(List.of(users.health(), requests.health()));
     }
 
     /** For people; empty if there is none. */

@@ -139,6 +139,23 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
+    void a_new_agent_waits_for_prometheus_although_observations_show_no_failures() {
+        try (var prometheus = scrapedRouter()) {
+            users.failuresReported = false;
+            RolloutId id = breaksDown("blueGreen: {keep: 10s}");
+            world.resume(id);
+            Station replacement = world.second(AP, world.station(AP).router);
+            world.station(AP).down = true;
+            replacement.users().prometheus = Optional.of(prometheus);
+            replacement.users().failuresReported = false;
+            replacement.users().failing = 1;
+            replacement.restart();
+            world.passes(3_000);
+            assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
+        }
+    }
+
+    @Test
     void prometheus_ends_no_breakdown_that_observations_show() {
         try (var prometheus = scrapedRouter()) {
             prometheus.countsErrors = false;
