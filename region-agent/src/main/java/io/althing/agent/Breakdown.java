@@ -19,8 +19,8 @@ final class Breakdown {
     private Optional<String> found = Optional.empty();
     private boolean judged;
     private boolean silent;
-    /** The first check after a restart may lack its numbers, so only an answer in it ends a silence. */
-    private boolean silentBeforeRestart;
+    /** Until the first check after a restart. That one may lack its numbers, so only an answer in it ends a silence. */
+    private boolean resumed;
 
     /** @param counted what the visits are of, for people */
     Breakdown(String counted) {
@@ -31,13 +31,13 @@ final class Breakdown {
     void resume(Optional<String> before, boolean wasSilent) {
         found = before;
         silent = wasSilent;
-        silentBeforeRestart = wasSilent;
+        resumed = true;
     }
 
     /** Takes in a check; those with few users are joined. */
     void check(Visits visits) {
-        silent = (silentBeforeRestart || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0;
-        silentBeforeRestart = false;
+        silent = ((resumed && silent) || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0;
+        resumed = false;
         judged &= answered(visits.canary()) > 0;
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
@@ -79,9 +79,14 @@ final class Breakdown {
         return Math.max(count.failed(), count.arrivals() - count.unanswered());
     }
 
+    /** Whether it is known only from before a restart, which may have cured it. */
+    boolean unconfirmed() {
+        return resumed && found.isPresent();
+    }
+
     Health health() {
         if (found.isPresent()) {
-            return Health.BROKEN_DOWN;
+            return unconfirmed() ? Health.SILENT : Health.BROKEN_DOWN;
         }
         if (silent) {
             return Health.SILENT;

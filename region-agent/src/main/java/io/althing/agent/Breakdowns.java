@@ -30,8 +30,14 @@ final class Breakdowns {
     void check(Visits came, Optional<ArmWindows> scraped) {
         hasServer = scraped.isPresent();
         users.check(came.sinceRestart().orElse(came));
-        scraped.ifPresentOrElse(windows -> requests.check(new Visits(count(windows.stable()), count(windows.canary()))),
-                () -> requests.resume(Optional.empty(), false));
+        scraped.ifPresentOrElse(this::checkRequests, () -> requests.resume(Optional.empty(), false));
+    }
+
+    /** A server's first answers after a restart count nothing. */
+    private void checkRequests(ArmWindows windows) {
+        if (!requests.unconfirmed() || windows.canary().requests() > 0) {
+            requests.check(new Visits(count(windows.stable()), count(windows.canary())));
+        }
     }
 
     private static Visits.Count count(ArmWindow arm) {

@@ -167,6 +167,29 @@ class BreakdownTest extends UsersStory {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_version_that_a_restart_has_cured_is_not_rolled_back(boolean scraped) {
+        policy("blueGreen: {keep: 8s}", BRISK + ", onInconclusive: rollback",
+                "{name: error_rate, kind: rate, bad: increase}");
+        try (var prometheus = scrapedRouter()) {
+            users.prometheus = Optional.of(prometheus).filter(server -> scraped);
+            world.station(AP).restart();
+            users.regulars = 100;
+            users.reported = !scraped;
+            RolloutId id = rollsOutFor(4);
+            users.failing = 1;
+            world.passes(2_000);
+            world.station(AP).down = true;
+            world.passes(4_000);
+            users.failing = 0;
+            world.station(AP).down = false;
+            world.station(AP).restart();
+            world.passes(4_000);
+            assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+        }
+    }
+
     @Test
     void users_who_find_a_hanging_version_busy_do_not_hide_its_failures() {
         users.turnedAway = 0.8;
