@@ -21,6 +21,8 @@ final class Breakdown {
     private boolean silent;
     /** Until the first check after a restart. That one may lack its numbers, so only an answer in it ends a silence. */
     private boolean resumed;
+    /** Whether the last check found it. Frequent users all come right after a check, so one moment's trouble may have hit most of them. */
+    private boolean fresh;
 
     /** @param counted what the visits are of, for people */
     Breakdown(String counted) {
@@ -38,6 +40,7 @@ final class Breakdown {
     void check(Visits visits) {
         silent = ((resumed && silent) || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0;
         resumed = false;
+        fresh = false;
         judged &= answered(visits.canary()) > 0;
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
@@ -46,6 +49,7 @@ final class Breakdown {
             return;
         }
         boolean answers = share(canary) <= MOST;
+        fresh = found.isEmpty();
         found = failsAlone(replaced)
                 ? Optional.of(
                         "the version failed for " + canary.failed() + " of its last " + taken(canary) + " " + counted)
@@ -86,7 +90,7 @@ final class Breakdown {
 
     Health health() {
         if (found.isPresent()) {
-            return unconfirmed() ? Health.SILENT : Health.BROKEN_DOWN;
+            return fresh || unconfirmed() ? Health.SILENT : Health.BROKEN_DOWN;
         }
         if (silent) {
             return Health.SILENT;

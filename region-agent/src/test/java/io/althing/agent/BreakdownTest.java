@@ -69,7 +69,7 @@ class BreakdownTest extends UsersStory {
         RolloutId id = rollsOutFor(9);
         world.station(AP).restart();
         users.failing = 1;
-        world.passes(7_000);
+        world.passes(11_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
     }
 
@@ -248,6 +248,28 @@ class BreakdownTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.MONITORING);
         world.passes(3_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_short_failure_right_after_a_check_rolls_nothing_back() {
+        policy("blueGreen: {keep: 2s}", "interval: 2s, maxDuration: 60s, onInconclusive: rollback",
+                "{name: error_rate, kind: rate, bad: increase}");
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(1);
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(14),
+                List.of(), List.of(), "weekend"));
+        world.passes(4_000);
+        long before = checks();
+        world.until("a check", () -> checks() > before);
+        users.failing = 1;
+        world.passes(500);
+        users.failing = 0;
+        world.passes(12_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    private long checks() {
+        return world.station(AP).status().analyses().getFirst().state().evidence().check();
     }
 
     @ParameterizedTest
