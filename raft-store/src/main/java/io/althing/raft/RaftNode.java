@@ -211,7 +211,7 @@ public final class RaftNode<R> {
     }
 
     /**
-     * Reads the certificate files again, uses them from now on, and replaces open connections; no proposal is lost.
+     * Reads the certificate files again. If they have changed, uses them from now on, and replaces open connections; no proposal is lost.
      *
      * @throws IOException naming what is wrong with them; the old ones stay active then
      */

@@ -27,7 +27,7 @@ public interface RaftTransport extends AutoCloseable {
     }
 
     /**
-     * Reads the certificate files again, uses them for every handshake from now on, and replaces open connections.
+     * Reads the certificate files again. If they have changed, uses them for every handshake from now on, and replaces open connections.
      *
      * @throws IOException naming what is wrong with them; the old ones stay active then
      */

@@ -42,10 +42,13 @@ final class TlsGate {
     /**
      * Reads the files again. If they are unfit, what was active stays.
      *
+     * @return whether the certificate or the authorities have changed
      * @throws IOException naming the file, or saying that the new certificate is another node's
      */
-    void reload() throws IOException {
+    boolean reload() throws IOException {
+        TlsMaterial former = material;
         material = read();
+        return !material.hasCertificatesOf(former);
     }
 
     /** Who the other side proved to be, if it is a node of this cluster and its certificate is valid now. */

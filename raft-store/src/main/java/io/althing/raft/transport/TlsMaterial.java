@@ -36,14 +36,18 @@ final class TlsMaterial {
     private static final String TLS_1_3 = "UNKNOWN";
 
     private final PeerIdentity identity;
+    private final List<X509Certificate> chain;
+    private final List<X509Certificate> authorities;
     private final ActiveCertificates active;
     private final KeyManagerFactory keys;
     private final X509ExtendedTrustManager trust;
 
-    private TlsMaterial(PeerIdentity identity, ActiveCertificates active, KeyManagerFactory keys,
-            X509ExtendedTrustManager trust) {
+    private TlsMaterial(PeerIdentity identity, X509Certificate[] chain, List<X509Certificate> authorities,
+            KeyManagerFactory keys, X509ExtendedTrustManager trust) {
         this.identity = identity;
-        this.active = active;
+        this.chain = List.of(chain);
+        this.authorities = authorities;
+        this.active = active(chain, authorities);
         this.keys = keys;
         this.trust = trust;
     }
@@ -54,6 +58,10 @@ final class TlsMaterial {
 
     ActiveCertificates active() {
         return active;
+    }
+
+    boolean hasCertificatesOf(TlsMaterial other) {
+        return chain.equals(other.chain) && authorities.equals(other.authorities);
     }
 
     /**
@@ -76,7 +84,7 @@ final class TlsMaterial {
             X509ExtendedTrustManager trust = trust(authorities);
             trust.checkServerTrusted(chain, TLS_1_3);
             trust.checkClientTrusted(chain, TLS_1_3);
-            return new TlsMaterial(identity, active(chain, authorities), OwnCertificate.keys(chain, key), trust);
+            return new TlsMaterial(identity, chain, authorities, OwnCertificate.keys(chain, key), trust);
         } catch (CertificateException e) {
             String unfit = "is not fit for both ends of TLS, or none of the authorities in " + files.authorities()
                     + " stands for it (" + e.getMessage() + ")";

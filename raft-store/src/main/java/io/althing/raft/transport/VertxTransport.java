@@ -95,8 +95,7 @@ public final class VertxTransport implements RaftTransport {
      */
     @Override
     public synchronized void reloadCertificates() throws IOException {
-        if (gate.isPresent()) {
-            gate.get().reload();
+        if (gate.isPresent() && gate.get().reload()) {
             servers.forEach(TransportServer::certificatesChanged);
             clients.forEach(TransportClient::certificatesChanged);
         }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,8 +58,12 @@ class ConnectionLifeTest {
     }
 
     private VertxTransport transport(VertxTransport.Ages ages) {
+        return transport("server", SERVER, ages);
+    }
+
+    private VertxTransport transport(String name, PeerIdentity self, VertxTransport.Ages ages) {
         return new VertxTransport(new VertxTransport.Config(new DialMap.Target("127.0.0.1", port),
-                new DialMap(Map.of()), Optional.of(new VertxTransport.Config.Tls(files("server"), SERVER)),
+                new DialMap(Map.of()), Optional.of(new VertxTransport.Config.Tls(files(name), self)),
                 LinkFaults.none()), ages);
     }
 
@@ -78,9 +83,7 @@ class ConnectionLifeTest {
         first.issue(CLIENT, HOUR, files("client"));
         Set<Connection> seen = ConcurrentHashMap.newKeySet();
         try (VertxTransport transport = transport(new VertxTransport.Ages(HOUR, HOUR));
-                VertxTransport calling = new VertxTransport(new VertxTransport.Config(
-                        new DialMap.Target("127.0.0.1", port), new DialMap(Map.of()),
-                        Optional.of(new VertxTransport.Config.Tls(files("client"), CLIENT)), LinkFaults.none()),
+                VertxTransport calling = transport("client", CLIENT,
                         new VertxTransport.Ages(Duration.ofMillis(200), HOUR))) {
             serve(transport).registerProcessor(WirePair.pings((context, ping) -> {
                 seen.add(context.getConnection());
@@ -94,6 +97,31 @@ class ConnectionLifeTest {
                 assertThat(ping(client, server)).isInstanceOf(ErrorResponse.class);
                 return seen.size() == 3;
             });
+            client.shutdown();
+        }
+    }
+
+    @Test
+    void one_that_is_dialled_is_replaced_only_if_certificate_or_authorities_have_changed() throws Exception {
+        first.issue(SERVER, HOUR, files("server"));
+        first.issue(CLIENT, HOUR, files("client"));
+        var ages = new VertxTransport.Ages(HOUR, HOUR);
+        try (VertxTransport transport = transport(ages); VertxTransport calling = transport("client", CLIENT, ages)) {
+            serve(transport);
+            calling.open();
+            RpcClient client = calling.newClient();
+            client.init(new RpcOptions());
+            Endpoint server = new Endpoint("server.here@127.0.0.1", port);
+            Callable<Boolean> stays = () -> {
+                await("a connection", () -> client.checkConnection(server, true) && client.checkConnection(server));
+                calling.reloadCertificates();
+                return client.checkConnection(server);
+            };
+            assertThat(stays.call()).as("the same files").isTrue();
+            first.issue(CLIENT, HOUR, files("client"));
+            assertThat(stays.call()).as("a new certificate").isFalse();
+            first.trusting(List.of(authority().certificate())).writeTrusted(files("client").authorities());
+            assertThat(stays.call()).as("other authorities").isFalse();
             client.shutdown();
         }
     }
