@@ -16,7 +16,8 @@ function refusal(status, said) {
 
 async function ask(method, path, body, headers) {
   const answer = await fetch(path, {
-    method, headers: {...OWN, ...body && {'Content-Type': 'application/json'}, ...headers}, body: body && JSON.stringify(body), signal: AbortSignal.timeout(15_000),
+    method, headers: {...OWN, ...body && {'Content-Type': 'application/json'}, ...headers}, body: body && JSON.stringify(body),
+    cache: 'no-store', signal: AbortSignal.timeout(15_000),
   }).catch(() => undefined);
   return {status: answer?.status, said: await answer?.json().catch(() => undefined)};
 }
@@ -127,7 +128,7 @@ async function newVersion() {
   const registered = served && JSON.parse(form.dataset.schema);
   const note = form.querySelector('#schema-note');
   const isOnnx = () => field('format').toLowerCase() === 'onnx';
-  const stored = new Map();
+  const sent = new Set();
   if (registered) form.elements.ioSchema.value = written(registered);
 
   // as an agent chooses it
@@ -157,13 +158,12 @@ async function newVersion() {
   }
 
   async function store(file, name, format) {
-    if (!stored.has(file)) {
-      const digest = await (await program).sha256(file, done => progress(`Reading ${file.name}`, done, file.size))
-        .catch(() => { throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`); });
-      await upload(file, digest);
-      stored.set(file, digest);
-    }
-    return {name, format, digest: stored.get(file), size: file.size};
+    const digest = await (await program).sha256(file, done => progress(`Reading ${file.name}`, done, file.size))
+      .catch(() => { throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`); });
+    // the node deletes a file that no version names, a day after it was sent or asked for
+    if (!sent.has(digest) || (await ask('HEAD', `/v1/artifacts/${digest}`)).status !== 200) await upload(file, digest);
+    sent.add(digest);
+    return {name, format, digest, size: file.size};
   }
 
   form.elements.files.addEventListener('change', describe);

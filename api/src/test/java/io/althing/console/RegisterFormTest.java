@@ -8,6 +8,9 @@ import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +48,46 @@ class RegisterFormTest {
                     Sha256.of(Files.readAllBytes(model)).value());
             requireDigestsOfAnyLength(browser);
         }
+    }
+
+    @Test
+    void a_later_try_sends_again_what_the_node_has_deleted_and_notices_a_changed_file(@TempDir Path data,
+            @TempDir Path profile) throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            Path model = fillIn(region, browser, data);
+            assertThat(tried(browser)).contains("no such version");
+
+            region.artifacts().sweep(Set.of(), Instant.MAX);
+            assertThat(tried(browser)).contains("no such version");
+            assertThat(region.artifacts().find(Sha256.of(Files.readAllBytes(model)))).isPresent();
+
+            Files.setLastModifiedTime(Files.writeString(model, "trained again"), FileTime.fromMillis(1_000_000));
+            assertThat(tried(browser)).contains("model.pkl cannot be read");
+        }
+    }
+
+    /** With a parent that the node refuses after the upload. Returns the model's file. */
+    private static Path fillIn(TestRegion region, Chromium browser, Path folder) throws Exception {
+        String page = "/console/models/echo/register";
+        region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"echo\"}");
+        browser.open(region.base().resolve("/console/signin?next=" + page + "#" + Town.OPERATOR.id()).toString());
+        browser.await("location.pathname === '" + page + "' && document.readyState === 'complete'");
+        String tensors = "[{\"name\": \"x\", \"datatype\": \"FP32\", \"shape\": [-1]}]";
+        browser.type("[name=version]", "v1");
+        browser.type("[name=parent]", "v0");
+        browser.type("[name=format]", "pickle");
+        browser.type("[name=ioSchema]", "{\"inputs\": " + tensors + ", \"outputs\": " + tensors + "}");
+        Path model = Files.writeString(folder.resolve("model.pkl"), "trained");
+        browser.choose("[name=files]", model);
+        return model;
+    }
+
+    private static String tried(Chromium browser) throws Exception {
+        String fault = "document.querySelector('#register [role=alert]').textContent";
+        browser.press("Register");
+        browser.await(fault);
+        return browser.value(fault).asText();
     }
 
     private static void requireDigestsOfAnyLength(Chromium browser) throws Exception {
