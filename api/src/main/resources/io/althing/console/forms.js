@@ -122,6 +122,17 @@ function allows(own, registered) {
   }));
 }
 
+async function requireExamples(file) {
+  if (file.size > 16 << 20) throw new Error(`${file.name} is larger than the 16 MiB of examples that agents read; write fewer rows`);
+  // as Python writes it, it may have NaN
+  const text = (await file.text()).replace(/\+?(NaN|Infinity|INF)/g, '0');
+  let examples;
+  try { examples = JSON.parse(text); } catch (why) { throw new Error(`${file.name} is no JSON: ${why.message}`); }
+  if (![examples?.inputs, examples?.outputs].every(side => side instanceof Object && Object.values(side).length)) {
+    throw new Error(`${file.name} holds no examples; write {"inputs": rows, "outputs": answers}`);
+  }
+}
+
 async function newVersion() {
   const program = import(form.dataset.program);
   const {model, served} = form.dataset;
@@ -177,8 +188,7 @@ async function newVersion() {
     const {file, missing} = isOnnx() ? await inspect() : {};
     if (missing) throw new Error(`${file.name} keeps weights in ${missing}; choose both files${missing.includes('/') ? ' with althing version register, since a browser sends no folders' : ''}`);
     const [examples] = form.elements.examples.files;
-    // as Python writes it, it may have NaN
-    if (examples && !/^(?=[^]*"inputs")(?=[^]*"outputs")/.test(await examples.text())) throw new Error(`${examples.name} holds no examples; write {"inputs": rows, "outputs": answers}`);
+    if (examples) await requireExamples(examples);
     // a bad or taken name is refused before a long upload; after an unsettled try, that try may have taken it
     const known = unsettled.key ? {} : await ask('GET', `/v1/models/${model}/versions/${encodeURIComponent(version)}?consistency=local`);
     if (known.status === 200) throw new Error(`${model} has a version ${version} already, and versions do not change; choose another name`);

@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +66,22 @@ class RegisterFormTest {
 
             Files.setLastModifiedTime(Files.writeString(model, "trained again"), FileTime.fromMillis(1_000_000));
             assertThat(tried(browser)).contains("model.pkl cannot be read");
+        }
+    }
+
+    @Test
+    void examples_that_no_agent_reads_are_refused(@TempDir Path data, @TempDir Path profile) throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            fillIn(region, browser, data);
+            String good = "{\"inputs\": [[NaN, -Infinity]], \"outputs\": {\"y\": [1]}}";
+            for (var examples : List.of(Map.entry(good.substring(0, good.length() - 2), "is no JSON"),
+                    Map.entry("{\"inputs\": [], \"outputs\": []}", "holds no examples"),
+                    Map.entry(good + " ".repeat(16 << 20), "16 MiB"), Map.entry(good, "no such version"))) {
+                browser.choose("[name=examples]",
+                        Files.writeString(Files.createTempFile(data, "", ".json"), examples.getKey()));
+                assertThat(tried(browser)).contains(examples.getValue());
+            }
         }
     }
 
