@@ -107,6 +107,8 @@ async function show() {
       if (!fresh) throw new Error(`status ${answer.status}`);
       if (still()) {
         patch(content.querySelector('#cut-off'), fresh.querySelector('#cut-off'));
+        // after an admin's sign-in in another tab; the editor keeps its text
+        if (fresh.querySelector('[data-proposes]') && !content.querySelector('[data-proposes]')) location.reload();
       } else {
         replace(fresh);
         tag = answer.headers.get('ETag') ?? '';

@@ -66,6 +66,19 @@ class OpenTabTest {
     }
 
     @Test
+    void an_edit_can_be_proposed_after_an_admins_sign_in_in_another_tab() throws Exception {
+        signInTo("/console/policies/edit");
+        browser.type("[name=text]", "mine");
+        browser.value("document.querySelector('[name=text]').dispatchEvent(new Event('input'))");
+
+        browser.value("fetch('/console/signin', {method: 'POST', headers: {Authorization: 'Bearer "
+                + Town.ADMIN.id() + "'}}); true");
+
+        browser.await("document.querySelector('button.go:enabled') && document.readyState === 'complete'");
+        assertThat(browser.value("document.querySelector('[name=text]').value").asText()).isEqualTo("mine");
+    }
+
+    @Test
     void a_form_still_tells_of_a_try_without_an_answer_when_the_next_is_refused() throws Exception {
         String fault = "document.querySelector('#freeze [role=alert]').textContent";
         signInTo("/console/freeze");
