@@ -69,7 +69,9 @@ function replace(fresh) {
   // a day that is half typed has no value, and setting that would empty it
   for (const input of content.querySelectorAll('input, select')) if (typed.has(input.name) && typed.get(input.name) !== input.value) input.value = typed.get(input.name);
   if (focused.isConnected) return;
-  [...content.querySelectorAll('[id], a, button, input')].find(each => identity(each) === identity(focused))?.focus({preventScroll: true});
+  const successor = [...content.querySelectorAll('[id], a, button, input, select')].find(each => identity(each) === identity(focused));
+  successor?.focus({preventScroll: true});
+  if (focused.type === 'text') successor?.setSelectionRange?.(focused.selectionStart, focused.selectionEnd);
 }
 
 // Tabs share the session, so a sign-in in another one changes in whose name these buttons act.

@@ -133,6 +133,24 @@ class OpenTabTest {
     }
 
     @Test
+    void a_field_keeps_its_focus_and_selection_when_the_page_around_it_is_replaced() throws Exception {
+        String replaced = "new Promise(done => { const page = document.querySelector('#content'); page.append('old');"
+                + " new MutationObserver(done).observe(page, {childList: true}); }).then(() => document.activeElement)";
+        signInTo("/console/rollouts");
+
+        browser.value("document.querySelector('[name=state]').focus()");
+        assertThat(browser.value(replaced + ".then(field => field.name)").asText()).isEqualTo("state");
+
+        browser.type("[name=q]", "fraud");
+        browser.value(
+                "(field => { field.focus(); field.setSelectionRange(1, 3); })(document.querySelector('[name=q]'))");
+        assertThat(
+                browser.value(replaced + ".then(field => field.value.slice(field.selectionStart, field.selectionEnd))")
+                        .asText())
+                .isEqualTo("ra");
+    }
+
+    @Test
     void a_form_says_that_the_sign_in_has_ended() throws Exception {
         signInTo("/console/freeze");
 
