@@ -140,6 +140,7 @@ async function newVersion() {
   const note = form.querySelector('#schema-note');
   const isOnnx = () => field('format').toLowerCase() === 'onnx';
   const sent = new Set();
+  let described;
   if (registered) form.elements.ioSchema.value = written(registered);
 
   // as an agent chooses it
@@ -155,6 +156,7 @@ async function newVersion() {
 
   async function describe() {
     fault.textContent = '';
+    [described] = form.elements.files.files;
     if (!isOnnx() || !form.elements.files.files.length) return;
     try {
       const {file, schema} = await inspect();
@@ -178,6 +180,8 @@ async function newVersion() {
   }
 
   form.elements.files.addEventListener('change', describe);
+  // choosing the same path again counts as cancel, although the file may be a new export
+  form.elements.files.addEventListener('cancel', () => { if (form.elements.files.files[0] !== described) describe(); });
   form.elements.format.addEventListener('change', describe);
   onSubmit(async () => {
     const version = field('version');

@@ -39,8 +39,11 @@ class RegisterFormTest {
             browser.choose("[name=files]", Files.writeString(data.resolve("notes.onnx"), "no model"));
             browser.await("document.body.innerText.includes('notes.onnx is not an ONNX model')");
             browser.requireAccessible("new version");
-            browser.choose("[name=files]", model);
+            Path export = Files.copy(model.resolveSibling("shares.onnx"), data.resolve("echo.onnx"));
+            browser.choose("[name=files]", export);
             browser.await("document.body.innerText.includes('Read from echo.onnx')");
+            browser.choose("[name=files]", Files.write(export, Files.readAllBytes(model)));
+            browser.await("document.querySelector('[name=ioSchema]').value.includes('BYTES')");
             browser.type("[name=version]", "v1");
             browser.type("[name=metrics]", "accuracy = 0.9");
             browser.press("Register");
