@@ -21,8 +21,11 @@ final class Breakdown {
     private boolean silent;
     /** Until the first check after a restart. That one may lack its numbers, so only an answer in it ends a silence. */
     private boolean resumed;
-    /** Whether the last check found it. Frequent users all come right after a check, so one moment's trouble may have hit most of them. */
-    private boolean fresh;
+    /**
+     * Whether the last check found it, or the few users since have mostly had an answer. Frequent users all come right after a check, so one
+     * moment's trouble may have hit most of them.
+     */
+    private boolean doubted;
 
     /** @param counted what the visits are of, for people */
     Breakdown(String counted) {
@@ -40,16 +43,16 @@ final class Breakdown {
     void check(Visits visits) {
         silent = ((resumed && silent) || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0;
         resumed = false;
-        fresh = false;
         judged &= answered(visits.canary()) > 0;
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
         long replaced = canary.failed() - canary.lost();
+        boolean answers = share(canary) <= MOST;
         if (replaced < FEW && answered(canary) < FEW) {
+            doubted = answers && answered(canary) > 0;
             return;
         }
-        boolean answers = share(canary) <= MOST;
-        fresh = found.isEmpty();
+        doubted = found.isEmpty();
         found = failsAlone(replaced)
                 ? Optional.of(
                         "the version failed for " + canary.failed() + " of its last " + taken(canary) + " " + counted)
@@ -90,7 +93,7 @@ final class Breakdown {
 
     Health health() {
         if (found.isPresent()) {
-            return fresh || unconfirmed() ? Health.SILENT : Health.BROKEN_DOWN;
+            return doubted || unconfirmed() ? Health.SILENT : Health.BROKEN_DOWN;
         }
         if (silent) {
             return Health.SILENT;

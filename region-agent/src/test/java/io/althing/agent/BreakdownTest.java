@@ -268,6 +268,25 @@ class BreakdownTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
+    @Test
+    void a_few_users_who_all_get_an_answer_confirm_no_breakdown() {
+        policy("blueGreen: {keep: 2s}", "interval: 2s, maxDuration: 60s, onInconclusive: rollback",
+                "{name: error_rate, kind: rate, bad: increase}");
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(1);
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(20),
+                List.of(), List.of(), "weekend"));
+        world.passes(4_000);
+        long before = checks();
+        world.until("a check", () -> checks() > before);
+        users.failing = 1;
+        world.passes(1_000);
+        users.failing = 0;
+        users.regulars = 3;
+        world.passes(17_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
     private long checks() {
         return world.station(AP).status().analyses().getFirst().state().evidence().check();
     }
