@@ -130,12 +130,13 @@ final class Views {
     static void rollout(JsonNode json, RolloutShares shares, PrintWriter out) {
         rolloutHead(json.path("rollout"), out);
         TextTable table = new TextTable("REGION", "PHASE", "WEIGHT", "STEP", "PASSED", "RECOVERY", "WAITS FOR");
+        String reason = text(json.path("rollout"), "why");
         json.path("parts").forEach(p -> {
             JsonNode wait = json.path("waits").path(text(p, "region"));
             String why = switch (text(p, "phase")) {
                 case "promoted" -> AFTER_PROMOTION.contains(text(wait, "rule")) ? text(wait, "detail") : "";
                 case "rolled-back" -> text(p, "why");
-                default -> text(wait, "detail");
+                default -> reason.isEmpty() ? text(wait, "detail") : text(wait, "detail").replace(": " + reason, "");
             };
             table.row(text(p, "region"), text(p, "phase"), shares.text(p),
                     step(p, "step"), step(p, "passed"), text(p, "recovery"), why);

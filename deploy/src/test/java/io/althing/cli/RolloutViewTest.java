@@ -26,6 +26,19 @@ class RolloutViewTest {
     }
 
     @Test
+    void the_reason_for_a_pause_stands_once() throws IOException {
+        JsonNode paused = new ObjectMapper().readTree("""
+                {"rollout": {"id": "R", "model": "digits", "version": "v2", "state": "paused", "why": "too few users"},
+                 "parts": [{"region": "eu-west", "phase": "canary"}],
+                 "waits": {"eu-west": {"detail": "the rollout is paused: too few users; to go on: resume"}}}""");
+        var out = new StringWriter();
+
+        Views.rollout(paused, new RolloutShares(paused.path("rollout"), List.of()), new PrintWriter(out));
+
+        assertThat(out.toString()).containsOnlyOnce("too few users").contains("is paused; to go on: resume");
+    }
+
+    @Test
     void a_region_that_never_began_has_no_step() throws IOException {
         JsonNode waiting = new ObjectMapper().readTree("""
                 {"rollout": {"id": "R", "model": "digits", "version": "v2", "state": "running"},
