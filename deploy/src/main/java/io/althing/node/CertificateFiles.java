@@ -31,12 +31,19 @@ final class CertificateFiles {
     /** @param digest of all files together; empty while one is unreadable */
     private record Content(String digest, Optional<String> unreadable) {}
 
+    /** Files as they were before anything loaded them, so that no later change is missed. */
+    record Before(List<Path> files, Content content) {
+        Before(List<Path> files) {
+            this(files, read(files));
+        }
+    }
+
     /** @param complain told why the files cannot be used, once for each change */
-    CertificateFiles(List<Path> files, InstantSource clock, Use use, Consumer<String> complain) {
+    CertificateFiles(Before before, InstantSource clock, Use use, Consumer<String> complain) {
         this.use = use;
         this.complain = complain;
-        this.content = new Reread<>(files, clock, () -> read(files));
-        this.tried = read(files);
+        this.content = new Reread<>(before.files(), clock, () -> read(before.files()));
+        this.tried = before.content();
     }
 
     void look() {

@@ -29,30 +29,33 @@ final class CertificateWatch {
     private static final Duration WARNINGS_APART = Duration.ofHours(6);
 
     private final RaftNode<?> node;
-    private final Api api;
+    private final Runnable reloadApi;
     private final CertificateFiles files;
     private final Clock clock;
     private final MultiGauge certificate;
     private Instant warned = Instant.EPOCH;
 
-    /**
-     * The node's API.
-     *
-     * @param files its own certificate and key, if it has others than the node
-     * @param reload has it use the files as they are now
-     */
-    record Api(List<Path> files, Runnable reload) {
-        /** Its files by themselves, for a node that speaks to its peers without TLS. */
-        CertificateFiles alone(MeterRegistry meters) {
-            return watched(files, meters, () -> {
-                reload.run();
-                LOG.info("the API uses the new certificate");
-            });
-        }
+    /** The certificate files that the node and its API use. Call this before either loads them. */
+    static CertificateFiles.Before files(Optional<TlsFiles> tls, NodeConfig.Api api) {
+        Stream<Path> ofApi = api.plaintext().orElse(false)
+                ? Stream.empty()
+                : Stream.concat(api.certificate().stream(), api.key().stream());
+        return new CertificateFiles.Before(Stream
+                .concat(tls.stream().flatMap(own -> Stream.of(own.certificate(), own.key(), own.authorities())), ofApi)
+                .toList());
     }
 
-    private static CertificateFiles watched(List<Path> paths, MeterRegistry meters, CertificateFiles.Use use) {
-        var files = new CertificateFiles(paths, Clock.systemUTC(), use,
+    /** For a node that speaks to its peers without TLS. */
+    static CertificateFiles ofApiAlone(CertificateFiles.Before files, MeterRegistry meters, Runnable reloadApi) {
+        return watched(files, meters, () -> {
+            reloadApi.run();
+            LOG.info("the API uses the new certificate");
+        });
+    }
+
+    private static CertificateFiles watched(CertificateFiles.Before before, MeterRegistry meters,
+            CertificateFiles.Use use) {
+        var files = new CertificateFiles(before, Clock.systemUTC(), use,
                 why -> LOG.error("the certificate files changed and cannot be used: {}; the former"
                         + " certificate stays active until they are corrected", why));
         Gauge.builder("althing.certificate.unfit", files, watched -> watched.unfit() ? 1 : 0)
@@ -61,13 +64,11 @@ final class CertificateWatch {
         return files;
     }
 
-    private CertificateWatch(RaftNode<?> node, TlsFiles tls, Clock clock, MeterRegistry meters, Api api) {
+    private CertificateWatch(RaftNode<?> node, CertificateFiles.Before files, Clock clock, MeterRegistry meters,
+            Runnable reloadApi) {
         this.node = node;
-        this.api = api;
-        this.files = watched(
-                Stream.concat(Stream.of(tls.certificate(), tls.key(), tls.authorities()), api.files().stream())
-                        .toList(),
-                meters, this::reload);
+        this.reloadApi = reloadApi;
+        this.files = watched(files, meters, this::reload);
         this.clock = clock;
         this.certificate = MultiGauge.builder("althing.certificate.expiry").baseUnit("timestamp_seconds")
                 .description("When the certificate shown to other nodes ends, in seconds since 1970").register(meters);
@@ -83,20 +84,21 @@ final class CertificateWatch {
     /**
      * Counts refusals; and watches the files, if there are any.
      *
-     * @param api uses new files, too
+     * @param reloadApi has the API use the files as they are now
      */
-    static void start(RaftNode<?> node, Optional<TlsFiles> tls, Checks checks, MeterRegistry meters, Api api) {
+    static void start(RaftNode<?> node, CertificateFiles.Before files, Checks checks, MeterRegistry meters,
+            Runnable reloadApi) {
         node.refused().keySet().forEach(kind -> FunctionCounter
                 .builder("althing.transport.refused", node, n -> n.refused().getOrDefault(kind, 0L)).tag("kind", kind)
                 .description("Connections and messages from other nodes, or strangers, that were refused")
                 .register(meters));
-        if (tls.isPresent()) {
-            var watch = new CertificateWatch(node, tls.get(), Clock.systemUTC(), meters, api);
+        if (node.certificates().isPresent()) {
+            var watch = new CertificateWatch(node, files, Clock.systemUTC(), meters, reloadApi);
             watch.show();
             watch.warn();
             checks.everySecond("the certificate files", watch::look);
-        } else if (!api.files().isEmpty()) {
-            checks.everySecond("the API's certificate files", api.alone(meters)::look);
+        } else if (!files.files().isEmpty()) {
+            checks.everySecond("the API's certificate files", ofApiAlone(files, meters, reloadApi)::look);
         }
     }
 
@@ -109,7 +111,7 @@ final class CertificateWatch {
 
     private void reload() throws IOException {
         node.reloadCertificates();
-        api.reload().run();
+        reloadApi.run();
         show();
         warn();
         LOG.info("new certificate files are active: {}", node.certificates().orElseThrow());

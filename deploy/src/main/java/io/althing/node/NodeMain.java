@@ -155,6 +155,7 @@ public final class NodeMain implements AutoCloseable {
         }
         format.mark();
         RaftWiring wiring = RaftWiring.of(config, genesis);
+        CertificateFiles.Before certificates = CertificateWatch.files(wiring.config().network().tls(), config.api());
         var tokens = new TokenFile(config.tokens(), new Region(config.region()), clock);
         Peers configured = peers(config);
         List<Webhook> webhooks = webhooks(config);
@@ -226,9 +227,7 @@ public final class NodeMain implements AutoCloseable {
         server = closeStack.push(ApiServer.start(api,
                 Resources.of(api, artifacts, new ReplicationGroup(new RaftMembership(raft.raft()), replica),
                         checkpoints, new AuditServices(search, archive), new AgentPages(peers, clock))));
-        CertificateWatch.start(raft.raft(), wiring.config().network().tls(), checks, meters,
-                new CertificateWatch.Api(Stream.concat(config.api().certificate().stream(), config.api().key().stream())
-                        .toList(), server::reloadCertificate));
+        CertificateWatch.start(raft.raft(), certificates, checks, meters, server::reloadCertificate);
         checkpoints.start();
     }
 

@@ -20,8 +20,8 @@ class CertificateFilesTest {
 
     CertificateFilesTest(@TempDir Path dir) throws IOException {
         key = Files.writeString(dir.resolve("node.key"), "former");
-        files = new CertificateFiles(List.of(key), InstantSource.system(), () -> used.add(Files.readString(key)),
-                complaints::add);
+        files = new CertificateFiles(new CertificateFiles.Before(List.of(key)), InstantSource.system(),
+                () -> used.add(Files.readString(key)), complaints::add);
     }
 
     private void look(int times) {
@@ -46,9 +46,10 @@ class CertificateFilesTest {
     @Test
     void the_api_takes_up_a_renewed_certificate_where_nodes_speak_plaintext() throws IOException {
         var meters = new SimpleMeterRegistry();
-        CertificateFiles ofApi = new CertificateWatch.Api(List.of(key), () -> used.add("API")).alone(meters);
-
+        var before = new CertificateFiles.Before(List.of(key));
         Files.writeString(key, "renewed");
+        CertificateFiles ofApi = CertificateWatch.ofApiAlone(before, meters, () -> used.add("API"));
+
         ofApi.look();
         ofApi.look();
         assertThat(used).containsExactly("API");

@@ -18,8 +18,12 @@ public final class EmbeddedNodes implements AutoCloseable {
 
     /** Returns at once, since seeds wait for each other. */
     public void start(String node) {
+        start(node, NodeSeams.none());
+    }
+
+    public void start(String node, NodeSeams seams) {
         var start = new FutureTask<>(() -> NodeMain.start(NodeConfig.read(machines.resolve(node).resolve("node.json")),
-                NodeSeams.none(), fatal -> {}));
+                seams, fatal -> {}));
         running.put(node, start);
         Thread.ofPlatform().daemon().start(start);
     }
