@@ -122,12 +122,17 @@ function allows(own, registered) {
   }));
 }
 
+// Browsers read no file that has changed since it was chosen, and keep its former size.
+function unreadable(file) {
+  throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`);
+}
+
 async function requireExamples(file) {
+  const text = await file.slice(0, 16 << 20).text().catch(() => unreadable(file));
   if (file.size > 16 << 20) throw new Error(`${file.name} is larger than the 16 MiB of examples that agents read; write fewer rows`);
-  // as Python writes it, it may have NaN
-  const text = (await file.text()).replace(/\+?(NaN|Infinity|INF)/g, '0');
   let examples;
-  try { examples = JSON.parse(text); } catch (why) { throw new Error(`${file.name} is no JSON: ${why.message}`); }
+  // as Python writes it, it may have NaN
+  try { examples = JSON.parse(text.replace(/\+?(NaN|Infinity|INF)/g, '0')); } catch (why) { throw new Error(`${file.name} is no JSON: ${why.message}`); }
   if (![examples?.inputs, examples?.outputs].every(side => side instanceof Object && Object.values(side).length)) {
     throw new Error(`${file.name} holds no examples; write {"inputs": rows, "outputs": answers}`);
   }
@@ -149,7 +154,7 @@ async function newVersion() {
     const models = files.filter(({name}) => name.endsWith('.onnx'));
     if (models.length > 1) throw new Error(`These are ${models.length} models; choose one, with the files of its weights`);
     const file = models[0] ?? files[0];
-    const read = await (await program).onnx(file);
+    const read = await (await program).onnx(file).catch(() => unreadable(file));
     if (!read) throw new Error(`${file.name} is not an ONNX model. Export the model to ONNX, or name its format if another server runs it`);
     return {file, ...read, missing: read.weights.find(name => !files.some(each => each.name === name))};
   }
@@ -171,8 +176,7 @@ async function newVersion() {
   }
 
   async function store(file, name, format) {
-    const digest = await (await program).sha256(file, done => progress(`Reading ${file.name}`, done, file.size))
-      .catch(() => { throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`); });
+    const digest = await (await program).sha256(file, done => progress(`Reading ${file.name}`, done, file.size)).catch(() => unreadable(file));
     // the node deletes a file that no version names, a day after it was sent or asked for
     if (!sent.has(digest) || (await ask('HEAD', `/v1/artifacts/${digest}`)).status !== 200) await upload(file, digest);
     sent.add(digest);

@@ -81,9 +81,12 @@ class RegisterFormTest {
             for (var examples : List.of(Map.entry(good.substring(0, good.length() - 2), "is no JSON"),
                     Map.entry("{\"inputs\": [], \"outputs\": []}", "holds no examples"),
                     Map.entry(good + " ".repeat(16 << 20), "16 MiB"), Map.entry(good, "no such version"))) {
-                browser.choose("[name=examples]",
-                        Files.writeString(Files.createTempFile(data, "", ".json"), examples.getKey()));
+                Path file = Files.writeString(Files.createTempFile(data, "", ".json"), examples.getKey());
+                browser.choose("[name=examples]", file);
                 assertThat(tried(browser)).contains(examples.getValue());
+
+                Files.setLastModifiedTime(Files.writeString(file, good), FileTime.fromMillis(1_000_000));
+                assertThat(tried(browser)).contains(file.getFileName() + " cannot be read", "Choose it again");
             }
         }
     }
