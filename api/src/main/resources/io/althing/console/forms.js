@@ -145,7 +145,7 @@ async function newVersion() {
   const note = form.querySelector('#schema-note');
   const isOnnx = () => field('format').toLowerCase() === 'onnx';
   const sent = new Set();
-  let described;
+  let offered;
   if (registered) form.elements.ioSchema.value = written(registered);
 
   // as an agent chooses it
@@ -161,12 +161,13 @@ async function newVersion() {
 
   async function describe() {
     fault.textContent = '';
-    [described] = form.elements.files.files;
     if (!isOnnx() || !form.elements.files.files.length) return;
     try {
       const {file, schema} = await inspect();
       const same = registered && allows(schema, registered);
-      form.elements.ioSchema.value = written(same ? registered : schema);
+      const text = written(same ? registered : schema);
+      // an edit stays while the file says the same
+      if (text !== offered || !field('ioSchema')) form.elements.ioSchema.value = offered = text;
       note.className = registered && !same ? 'doubtful' : 'note';
       note.textContent = `Read from ${file.name}.` + (!registered ? '' : same ? ` They are those of ${served}, which is served.`
         : ` They differ from those of ${served}, so this version cannot be rolled out where ${served} is served.`);
@@ -185,7 +186,7 @@ async function newVersion() {
 
   form.elements.files.addEventListener('change', describe);
   // choosing the same path again counts as cancel, although the file may be a new export
-  form.elements.files.addEventListener('cancel', () => { if (form.elements.files.files[0] !== described) describe(); });
+  form.elements.files.addEventListener('cancel', describe);
   form.elements.format.addEventListener('change', describe);
   onSubmit(async () => {
     const version = field('version');

@@ -44,12 +44,16 @@ class RegisterFormTest {
             browser.await("document.body.innerText.includes('Read from echo.onnx')");
             browser.choose("[name=files]", Files.write(export, Files.readAllBytes(model)));
             browser.await("document.querySelector('[name=ioSchema]').value.includes('BYTES')");
+            browser.value("(field => field.value = field.value.replace('-1', '7'))(document.forms.register.ioSchema);"
+                    + " document.querySelector('#schema-note').textContent = ''");
+            browser.choose("[name=files]", export);
+            browser.await("document.body.innerText.includes('Read from echo.onnx')");
             browser.type("[name=version]", "v1");
             browser.type("[name=metrics]", "accuracy = 0.9");
             browser.press("Register");
             browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
             browser.follow("v1");
-            assertThat(browser.text()).contains("by olga", "accuracy\t0.9", "input x\tBYTES [-1]",
+            assertThat(browser.text()).contains("by olga", "accuracy\t0.9", "input x\tBYTES [7]",
                     Sha256.of(Files.readAllBytes(model)).value());
             requireDigestsOfAnyLength(browser);
         }
