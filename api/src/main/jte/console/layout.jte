@@ -2,6 +2,7 @@
 @import io.althing.console.Assets
 @import io.althing.console.PageLayout
 @import io.althing.page.Words
+@import io.althing.registry.Actor
 @param PageLayout layout
 @param Content content
 @if(layout.whole())
@@ -21,7 +22,7 @@
 @endfor
 </nav>
 <span class="who">${layout.actor().id()} <small>${layout.roles()}</small></span>
-<button type="button" class="quiet" data-sign-out>Sign out</button>
+<button type="button" class="quiet" data-sign-out>${layout.actor().kind() == Actor.Kind.ANONYMOUS ? "Sign in" : "Sign out"}</button>
 </header>
 <p class="band" id="silence" role="alert" hidden></p>
 @endif

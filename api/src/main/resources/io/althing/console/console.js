@@ -81,6 +81,7 @@ function name(encoded, roles) {
   if (!reader || corner.textContent === `${reader} ${roles}`) return;
   corner.firstChild.textContent = `${reader} `;
   corner.querySelector('small').textContent = roles;
+  document.querySelector('[data-sign-out]').textContent = reader === 'anonymous' ? 'Sign in' : 'Sign out';
   dialog.close();
 }
 
@@ -366,6 +367,7 @@ function failure(answer, said, unsettled) {
 }
 
 async function signOut(button) {
+  if (button.textContent === 'Sign in') { location.href = `/console/signin?next=${encodeURIComponent(location.pathname + location.search)}`; return; }
   content.dataset.still = 'yes';
   // behind a proxy that changes Host, only the type tells the node that its own page asks
   const answer = await fetch('/console/signout', {

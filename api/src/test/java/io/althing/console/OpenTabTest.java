@@ -2,6 +2,7 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.http.Anonymous;
 import io.althing.http.Settings;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
@@ -157,6 +158,27 @@ class OpenTabTest {
         browser.forgetCookies();
 
         browser.await("document.querySelector('#silence:not([hidden])')?.textContent.includes('sign-in has ended')");
+    }
+
+    @Test
+    void a_page_that_anybody_may_read_offers_a_sign_in_that_returns_to_it(@TempDir Path data) throws Exception {
+        String offer = "document.querySelector('header button').textContent";
+        try (TestRegion open = TestRegion.closed(data, store -> store,
+                Settings.on("127.0.0.1", 0).with(Anonymous.EVERYTHING))) {
+            browser.open(open.base().resolve("/console/models?q=fraud").toString());
+            browser.await("document.querySelector('[name=q]')");
+            assertThat(browser.value(offer).asText()).isEqualTo("Sign in");
+
+            browser.press("Sign in");
+            browser.await("document.querySelector('#token') && document.readyState === 'complete'");
+            browser.type("#token", Town.OPERATOR.id());
+            browser.press("Sign in");
+            browser.await("location.search === '?q=fraud' && document.readyState === 'complete'");
+            assertThat(browser.value(offer).asText()).isEqualTo("Sign out");
+
+            browser.forgetCookies();
+            browser.await(offer + " === 'Sign in'");
+        }
     }
 
     @Test
