@@ -37,6 +37,7 @@ import java.util.stream.StreamSupport;
 record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     private static final int MISSING = 404;
     private static final String ROLLED_BACK = "model-rolled-back";
+    private static final Set<String> ADVANCING = Set.of("awaiting-approval", "running", "paused");
 
     FileRollout(Path path, RequestedRollout asked, Blob file) {
         this(path, asked, file, "");
@@ -212,8 +213,13 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return answer.status() == MISSING ? Stream.empty() : answer.orThrow().json().path("items").valueStream();
     }
 
-    /** Whether each of the file's regions is meant to serve its version and no other. */
-    boolean isServed(ApiClient client) {
+    /** Whether each of the file's regions is meant to serve its version and no other, and no rollout is about to change that. */
+    boolean isFulfilled(ApiClient client) {
+        return rollouts(client).noneMatch(rollout -> ADVANCING.contains(Views.text(rollout, "state")))
+                && isServed(client);
+    }
+
+    private boolean isServed(ApiClient client) {
         List<String> having = targets(client).filter(target -> !target.hasNonNull("canary")
                 && Views.text(target, "stable").equals(asked.version().value()))
                 .map(target -> Views.text(target, "region")).toList();

@@ -337,18 +337,17 @@ final class PolicyWatch {
                         .map(file::heldBy))
                 .or(() -> file.heldByStop(client, knownStops.getOrDefault(Reason.of(file.asked()), Map.of())))
                 .orElseGet(() -> {
-                    listed.stream().filter(this::awaitsAgreement).findFirst().ifPresent(global -> {
-                        throw new Holdup.NotYet("waits until the regions have agreed on " + global);
-                    });
                     Optional.ofNullable(ahead.get(file.asked().model())).ifPresent(earlier -> {
                         throw new Holdup.NotYet("waits for " + earlier + ", which came first");
                     });
-                    Optional<String> recovering = new Recovering(client, file, clock.instant()).rollout();
-                    if (recovering.isPresent() && file.isServed(client)) {
+                    if (file.isFulfilled(client)) {
                         // if it waited, it would replace the version that somebody rolls out next
                         return "starts nothing, since its regions serve " + file.asked().version() + " already";
                     }
-                    recovering.ifPresent(former -> {
+                    listed.stream().filter(this::awaitsAgreement).findFirst().ifPresent(global -> {
+                        throw new Holdup.NotYet("waits until the regions have agreed on " + global);
+                    });
+                    new Recovering(client, file, clock.instant()).rollout().ifPresent(former -> {
                         throw new Holdup.NotYet("waits until users have recovered from rollout " + former
                                 + " (to start at once: " + file.command() + "; they then count as not recovered)");
                     });

@@ -103,7 +103,7 @@ class WaitingFilesTest {
             "v2, v3, v1 succeeded 09; v2 succeeded 10; v3 succeeded 13, started rollout NEW"})
     void it_does_not_undo_a_rollback_that_came_while_it_waited_after_a_rollout_had_succeeded(String first,
             String then, String rollouts, String outcome) {
-        euWestServes(first, "v1 succeeded 09; v2 succeeded 10");
+        euWestServes(first, "v1 succeeded 09; v2 succeeded 10; v4 running 11");
         look();
         euWestServes(then, rollouts);
         us.answer(START, 201, "{\"id\":\"NEW\"}");
@@ -171,6 +171,24 @@ class WaitingFilesTest {
         look();
 
         assertThat(said).last().asString().contains(outcome);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recovered, kind: GlobalPolicy, its regions serve v2 already",
+            "recovered, '', its regions serve v2 already",
+            "awaiting-approval, '', started rollout NEW"})
+    void a_file_whose_version_is_served_waits_only_for_a_rollout_of_its_model(String state, String global,
+            String outcome) throws IOException {
+        Path faulty = Files.writeString(file.resolveSibling("global.yaml"), global);
+        us.answer(START, 409, "{\"rule\":\"too-many-rollouts\"}");
+        euWestServes("v2", "v2 succeeded 09; v3 " + state + " 10");
+        look();
+        Files.delete(faulty);
+        euWestServes("v4", "v2 succeeded 09; v3 aborted 10; v4 succeeded 13");
+        us.answer(START, 201, "{\"id\":\"NEW\"}");
+        look();
+
+        assertThat(said).filteredOn(line -> line.startsWith(file.toString())).last().asString().contains(outcome);
     }
 
     /** eu-west went back by itself at that time, and watches for ten minutes at most; it is given up after five more. */
@@ -255,10 +273,10 @@ class WaitingFilesTest {
     @CsvSource({"v2, v1, v2 succeeded-partly 10, '', R10 of v2 was rolled back in eu-west",
             "v2, v3, v2 succeeded 10, ; v3 succeeded 13, R10 of v2 was rolled back in eu-west",
             "v2, v1, v2 succeeded 10; v1 awaiting-approval 11, '', R10 of v2 was rolled back in eu-west",
-            "v3, v2, v2 succeeded 10, ; v3 succeeded 13, started rollout NEW"})
+            "v3, v2, v2 succeeded 10, ; v3 succeeded 13, its regions serve v2 already"})
     void it_does_not_undo_a_rollback_of_which_rollouts_and_targets_tell_nothing(String takenBack, String stable,
             String first, String later, String outcome) {
-        euWestServes("v2", first);
+        euWestServes("v2", first + "; v4 running 12");
         look();
         somebodyRollsBackInEuWest(takenBack);
         euWestServes(stable, first + later);
