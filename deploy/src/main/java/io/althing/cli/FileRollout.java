@@ -75,9 +75,22 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return newest.id().equals(ids.get(0)) ? newest : following(ids.get(0));
     }
 
-    /** The newest rollout of the version, whoever started it. */
-    Optional<String> ofVersion(ApiClient client) {
-        return rolloutsOfVersion(client).map(rollout -> Views.text(rollout, "id")).findFirst();
+    /** Why the file may be left over: its version had a rollout, whoever started it, or one of its regions serves a younger version. */
+    Optional<String> outdated(ApiClient client) {
+        return rolloutsOfVersion(client).findFirst()
+                .map(rollout -> asked.version() + " had rollout " + Views.text(rollout, "id"))
+                .or(() -> registered(client, asked.version().value()).flatMap(own -> servedSince(client, own)));
+    }
+
+    private Optional<String> servedSince(ApiClient client, Instant time) {
+        return targets(client).filter(target -> target.hasNonNull("stable") && isFor(Views.text(target, "region")))
+                .filter(target -> registered(client, Views.text(target, "stable")).filter(time::isBefore).isPresent())
+                .findFirst().map(target -> Views.text(target, "region") + " serves " + Views.text(target, "stable")
+                        + ", which was registered after " + asked.version());
+    }
+
+    private boolean isFor(String region) {
+        return asked.regions().isEmpty() || asked.regions().contains(new Region(region));
     }
 
     private Stream<JsonNode> rolloutsOfVersion(ApiClient client) {
@@ -176,12 +189,11 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
 
     /** Why the version is quarantined; empty if it is not. */
     Optional<String> quarantine(ApiClient client) {
-        return version(client).map(version -> version.path("quarantine").textValue());
+        return version(client, asked.version().value()).map(version -> version.path("quarantine").textValue());
     }
 
-    private Optional<JsonNode> version(ApiClient client) {
-        ApiResponse answer = client
-                .send(ApiRequest.get("/v1/models/" + asked.model() + "/versions/" + asked.version()));
+    private Optional<JsonNode> version(ApiClient client, String version) {
+        ApiResponse answer = client.send(ApiRequest.get("/v1/models/" + asked.model() + "/versions/" + version));
         return answer.status() == MISSING ? Optional.empty() : Optional.of(answer.orThrow().json());
     }
 
@@ -201,8 +213,11 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     }
 
     private boolean registeredAfter(ApiClient client, Instant time) {
-        return version(client).filter(version -> Instant.parse(Views.text(version, "createdAt")).isAfter(time))
-                .isPresent();
+        return registered(client, asked.version().value()).filter(time::isBefore).isPresent();
+    }
+
+    private Optional<Instant> registered(ApiClient client, String version) {
+        return version(client, version).map(found -> found.path("createdAt").textValue()).map(Instant::parse);
     }
 
     /** What each region is meant to serve of the model. */
@@ -237,8 +252,7 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         Map<String, Long> stopped = new TreeMap<>();
         targets(client).filter(target -> !target.hasNonNull("stable") && !target.hasNonNull("canary")).filter(which)
                 .forEach(target -> stopped.put(Views.text(target, "region"), target.path("index").asLong()));
-        stopped.keySet()
-                .removeIf(region -> !asked.regions().isEmpty() && !asked.regions().contains(new Region(region)));
+        stopped.keySet().removeIf(region -> !isFor(region));
         return stopped;
     }
 

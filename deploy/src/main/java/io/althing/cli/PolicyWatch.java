@@ -328,9 +328,8 @@ final class PolicyWatch {
             return "started rollout " + Views.text(before.get(), "id") + " before";
         }
         boolean starts = news == News.CHANGED || (news == News.ADDED && next.equals(file));
-        Optional<String> other = starts ? Optional.empty() : file.ofVersion(client);
-        return other.map(id -> "starts nothing, since " + file.asked().version() + " had rollout " + id
-                + "; to start another: " + file.command())
+        Optional<String> other = starts ? Optional.empty() : file.outdated(client);
+        return other.map(why -> "starts nothing, since " + why + "; to start another: " + file.command())
                 .or(() -> file.quarantine(client)
                         .filter(why -> !Optional.of(new Quarantine(file.asked().version(), why))
                                 .equals(overruled.get(Reason.of(file.asked()))) || file.reasonIsUsed(client))

@@ -146,6 +146,23 @@ class PolicyWatchTest extends PolicyWatchSetUp {
         assertThat(sent("POST /v1/rollouts")).isEqualTo(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"09, 0", "11, 1"})
+    void a_restart_does_not_replace_a_version_that_was_registered_after_the_file_s(String hour, int requests)
+            throws IOException {
+        us.answer("GET /v1/models/digits/versions/v2", 200, "{\"createdAt\":\"2026-03-01T" + hour + ":00:00Z\"}")
+                .answer("GET /v1/models/digits/versions/v3", 200, "{\"createdAt\":\"2026-03-01T10:00:00Z\"}")
+                .answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200,
+                        "{\"items\":[{\"region\":\"us-east\",\"stable\":\"v3\"}]}");
+        Path file = Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v2", "better"));
+        PolicyWatch watch = watch();
+        look(watch, 5);
+        assertThat(sent("POST /v1/rollouts")).isEqualTo(requests);
+        Files.writeString(file, ROLLOUT.formatted("v2", "v3 is slow"));
+        look(watch, 5);
+        assertThat(sent("POST /v1/rollouts")).isEqualTo(requests + 1);
+    }
+
     @Test
     void a_rollout_waits_for_the_one_before_and_a_refusal_for_good_is_said_once() throws IOException {
         us.answer("POST /v1/rollouts", 409, "{\"title\":\"Not now\",\"rule\":\"rollout-in-flight\"}");
