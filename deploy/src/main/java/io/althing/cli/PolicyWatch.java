@@ -238,7 +238,7 @@ final class PolicyWatch {
             tell(its, (e.text().startsWith(file.toString()) ? "" : file + ": ") + e.text()
                     + (its.waits ? "; trying again" : ""));
         }
-        if (!its.waits) {
+        if (!its.waits && its.asks.isPresent()) {
             its.wish.ifPresent(done -> {
                 done.news = News.NONE;
                 done.waiting = Optional.empty();

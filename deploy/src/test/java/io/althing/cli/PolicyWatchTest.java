@@ -279,6 +279,20 @@ class PolicyWatchTest extends PolicyWatchSetUp {
     }
 
     @Test
+    void a_revert_that_is_faulty_for_a_while_as_it_waits_starts_its_rollout_later() throws IOException {
+        had(List.of("OLDER v7", "OLD v8"));
+        Path file = Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v8", "better"));
+        PolicyWatch watch = watch();
+        look(watch, 5);
+        us.answerOnce("POST /v1/rollouts", 409, "{\"rule\":\"rollout-in-flight\"}");
+        for (String more : List.of("", "typo: 1\n", "")) {
+            Files.writeString(file, ROLLOUT.formatted("v7", "v8 is slow") + more);
+            look(watch, 5);
+        }
+        assertThat(said).last().asString().contains("started rollout");
+    }
+
+    @Test
     void a_commit_that_is_reverted_after_a_restart_does_not_bring_back_a_quarantined_version() throws IOException {
         us.answer(ROLLOUTS, 200, """
                 {"items": [{"id": "BAD", "version": "v2", "reason": "better"}, {"id": "GOOD", "version": "v3"}]}""")
