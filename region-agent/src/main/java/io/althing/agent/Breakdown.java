@@ -14,6 +14,7 @@ final class Breakdown {
     private static final double NEARLY_ALL = 0.9;
 
     private final String counted;
+    private final long patience;
     private Visits.Count stable = Visits.Count.NONE;
     private Visits.Count canary = Visits.Count.NONE;
     private Optional<String> found = Optional.empty();
@@ -22,14 +23,22 @@ final class Breakdown {
     /** Until the first check after a restart. That one may lack its numbers, so only an answer in it ends a silence. */
     private boolean resumed;
     /**
-     * Whether the last check found it, or the few users since have mostly had an answer. Frequent users all come right after a check, so one
-     * moment's trouble may have hit most of them.
+     * Whether later users have yet to confirm it. Frequent users all come right after a check, so one moment's trouble may have hit most of them;
+     * and a restart may have cured it.
      */
     private boolean doubted;
+    /** Checks in a row in which the canary took nobody. */
+    private long empty;
 
-    /** @param counted what the visits are of, for people */
-    Breakdown(String counted) {
+    /**
+     * Has found none yet.
+     *
+     * @param counted what the visits are of, for people
+     * @param patience after so many checks without users, it waits no longer for them to confirm a breakdown
+     */
+    Breakdown(String counted, long patience) {
         this.counted = counted;
+        this.patience = patience;
     }
 
     /** Goes on from what {@link #found} and {@link #health} gave before a restart. */
@@ -37,6 +46,7 @@ final class Breakdown {
         found = before;
         silent = wasSilent;
         resumed = true;
+        doubted = true;
     }
 
     /** Takes in a check; those with few users are joined. */
@@ -44,12 +54,13 @@ final class Breakdown {
         silent = ((resumed && silent) || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0;
         resumed = false;
         judged &= answered(visits.canary()) > 0;
+        empty = taken(visits.canary()) == 0 ? empty + 1 : 0;
         stable = stable.plus(visits.stable());
         canary = canary.plus(visits.canary());
         long replaced = canary.failed() - canary.lost();
         boolean answers = share(canary) <= MOST;
         if (replaced < FEW && answered(canary) < FEW) {
-            doubted = answers && answered(canary) > 0;
+            doubted = empty == 0 ? answers : doubted && empty < patience;
             return;
         }
         doubted = found.isEmpty();
@@ -86,14 +97,9 @@ final class Breakdown {
         return Math.max(count.failed(), count.arrivals() - count.unanswered());
     }
 
-    /** Whether it is known only from before a restart, which may have cured it. */
-    boolean unconfirmed() {
-        return resumed && found.isPresent();
-    }
-
     Health health() {
         if (found.isPresent()) {
-            return doubted || unconfirmed() ? Health.SILENT : Health.BROKEN_DOWN;
+            return doubted ? Health.SUSPECTED : Health.BROKEN_DOWN;
         }
         if (silent) {
             return Health.SILENT;

@@ -1,6 +1,7 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.AnalysisState.Health;
+import io.althing.registry.RegionPolicy;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
@@ -16,9 +17,15 @@ final class Breakdowns {
     /** Ends a stored breakdown's words, and tells its source after a restart. */
     private static final String REQUESTS = "requests";
 
-    private final Breakdown users = new Breakdown("users");
-    private final Breakdown requests = new Breakdown(REQUESTS);
+    private final Breakdown users;
+    private final Breakdown requests;
     private boolean hasServer;
+
+    Breakdowns(RegionPolicy.Analysis analysis) {
+        long patience = analysis.maxDurationMillis() / analysis.intervalMillis();
+        users = new Breakdown("users", patience);
+        requests = new Breakdown(REQUESTS, patience);
+    }
 
     /** Goes on from what {@link #found} and {@link #health} gave before a restart. */
     void resume(Optional<String> before, boolean wasSilent) {
@@ -30,14 +37,8 @@ final class Breakdowns {
     void check(Visits came, Optional<ArmWindows> scraped) {
         hasServer = scraped.isPresent();
         users.check(came.sinceRestart().orElse(came));
-        scraped.ifPresentOrElse(this::checkRequests, () -> requests.resume(Optional.empty(), false));
-    }
-
-    /** A server's first answers after a restart count nothing. */
-    private void checkRequests(ArmWindows windows) {
-        if (!requests.unconfirmed() || windows.canary().requests() > 0) {
-            requests.check(new Visits(count(windows.stable()), count(windows.canary())));
-        }
+        scraped.map(windows -> new Visits(count(windows.stable()), count(windows.canary())))
+                .ifPresentOrElse(requests::check, () -> requests.resume(Optional.empty(), false));
     }
 
     private static Visits.Count count(ArmWindow arm) {

@@ -37,7 +37,7 @@ final class Hindrances {
     private final RolloutAnalysis.Subject subject;
     /** The versions whose latest answers had no latencies; a check without answers changes nothing. */
     private final Set<Arm> untimed = EnumSet.noneOf(Arm.class);
-    private final Breakdowns breakdown = new Breakdowns();
+    private final Breakdowns breakdown;
     private LabelTrust labels;
     private LabelTrust latestLabels = LabelTrust.NONE;
     private Room room = Room.UNKNOWN;
@@ -74,6 +74,7 @@ final class Hindrances {
 
     Hindrances(RolloutAnalysis.Subject subject, LabelTrust labels) {
         this.subject = subject;
+        this.breakdown = new Breakdowns(subject.policy().analysis());
         this.labels = labels;
     }
 

@@ -199,8 +199,7 @@ final class AnalysisPlan {
 
     /** Whether the monitoring goes on, since the previous version answers for one that is silent or has broken down. A person may pass it like a step. */
     static boolean keepsPrevious(RegionView.Part part, AnalysisState state) {
-        return (state.health() == AnalysisState.Health.BROKEN_DOWN || state.health() == AnalysisState.Health.SILENT)
-                && part.part().passed() < part.part().step();
+        return state.health().compareTo(AnalysisState.Health.SILENT) >= 0 && part.part().passed() < part.part().step();
     }
 
     static boolean monitoringMayEnd(AgentPlan.Situation now, RegionView.Part part) {

@@ -83,8 +83,10 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     public enum Health {
         /** It has had too few users since the agent started, or since a check in which it answered nobody. */
         UNKNOWN, ANSWERS,
-        /** It answered none of the last check's users, or no check has confirmed its breakdown yet. It may be blameless, as while its server restarts. */
-        SILENT, BROKEN_DOWN
+        /** It answered none of the last check's users. It may be blameless, as while its server restarts. */
+        SILENT,
+        /** Later users have yet to confirm its breakdown. */
+        SUSPECTED, BROKEN_DOWN
     }
 
     /** What the last verdict was. */
