@@ -77,4 +77,21 @@ class SuspectedBreakdownTest extends UsersStory {
         world.passes(8_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
     }
+
+    @Test
+    void a_short_failure_in_a_pause_that_outlasts_the_analysis_rolls_no_proven_version_back() {
+        policy(steps("{setWeight: 50}, {pause: {duration: 4s}}, {setWeight: 60}, {pause: {duration: 10s}}"),
+                "interval: 1s, minSampleSize: 30, maxDuration: 14s, onInconclusive: rollback", ERRORS);
+        users.regulars = 10;
+        RolloutId id = rollsOutFor(8);
+        users.regulars = 70;
+        world.passes(3_000);
+        users.regulars = 3_000;
+        world.passes(3_000);
+        users.regulars = 100;
+        world.passes(2_000);
+        failsBrieflyAfterACheck();
+        world.passes(8_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
 }

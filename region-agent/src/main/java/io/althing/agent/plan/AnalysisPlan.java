@@ -133,6 +133,7 @@ final class AnalysisPlan {
                 || (state.early() == AnalysisState.AnalysisResult.DOUBTFUL && mayDoubt)
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
         boolean waits = (!noData && ((silent && !lacks) || state.idle()))
+                || state.health() == AnalysisState.Health.SUSPECTED
                 || (promotes(part.policy()) && FindingPlan.untold(part, state));
         return !over || !speaks || waits
                 ? Optional.empty()
