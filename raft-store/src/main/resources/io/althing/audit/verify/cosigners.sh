@@ -7,7 +7,13 @@ work=$(mktemp -d)
 trap 'rm -r "$work"' EXIT
 for key in "$1"/keys/cosigner-*.vkey; do
   name=$(cut -d+ -f1 "$key")
-  if ! grep -F " $name " "$1/checkpoint" | cut -d' ' -f3 | base64 -d >"$work/line" || [ ! -s "$work/line" ]; then
+  : >"$work/line"
+  # a former key has the same name, but another id
+  for line in $(grep -F " $name " "$1/checkpoint" | cut -d' ' -f3); do
+    id=$(printf %s "$line" | base64 -d | od -An -tx1 -N4 | tr -d ' \n')
+    [ "$id" != "$(cut -d+ -f2 "$key")" ] || printf %s "$line" | base64 -d >"$work/line"
+  done
+  if [ ! -s "$work/line" ]; then
     echo "$name: has not signed"
     continue
   fi

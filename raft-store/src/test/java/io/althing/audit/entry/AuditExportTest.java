@@ -11,6 +11,8 @@ import io.althing.audit.Tile;
 import io.althing.audit.TileSource;
 import io.althing.audit.json.Json;
 import io.althing.audit.note.Checkpoint;
+import io.althing.audit.note.KeyType;
+import io.althing.audit.note.NoteSigner;
 import io.althing.audit.note.SignedNote;
 import io.althing.audit.note.TrustCheck;
 import io.althing.audit.note.TrustPolicy;
@@ -148,9 +150,15 @@ class AuditExportTest {
     }
 
     @Test
-    void the_bundles_shell_script_checks_each_cosigner_with_openssl(@TempDir Path directory) throws Exception {
+    void the_bundles_shell_script_checks_each_cosigner_with_openssl_and_ignores_former_keys(@TempDir Path directory)
+            throws Exception {
         Path bundle = directory.resolve("bundle");
-        new AuditBundle(published(), Keys.twoOfThree(), EntryFilter.ALL).write(bundle);
+        var head = new Checkpoint(Keys.ORIGIN, LOG.head());
+        SignedNote note = SignedNote.of(head, Keys.LOG);
+        for (NoteSigner cosigner : List.of(former(0), Keys.REGIONS.get(0), Keys.REGIONS.get(1), former(1), former(2))) {
+            note = note.with(cosigner.cosign(head, 1_767_225_600 + note.signatures().size()));
+        }
+        new AuditBundle(LOG.files(note.bytes()), Keys.twoOfThree(), EntryFilter.ALL).write(bundle);
         assumeTrue(run(bundle, "/usr/bin/openssl", "version").startsWith("OpenSSL 3"), "skipped: no OpenSSL 3");
         assertThat(run(bundle, "/bin/sh", "cosigners.sh", ".").lines()).satisfiesExactly(
                 first -> assertThat(first).endsWith(": Signature Verified Successfully"),
@@ -159,6 +167,10 @@ class AuditExportTest {
         Path checkpoint = bundle.resolve("checkpoint");
         Files.writeString(checkpoint, Files.readString(checkpoint).replace("\n301\n", "\n302\n"));
         assertThat(run(bundle, "/bin/sh", "cosigners.sh", ".")).doesNotContain("Successfully").contains("Failure");
+    }
+
+    private static NoteSigner former(int region) {
+        return new NoteSigner(Keys.REGIONS.get(region).key().name(), KeyType.COSIGNATURE_V1, new byte[32]);
     }
 
     @Test
