@@ -200,6 +200,22 @@ public final class Words {
             case Event.ArtifactsForgotten e ->
                 Optional.of(e.region() + " no longer holds the files of " + e.model() + " " + e.version());
             case Event.AliasDeleted e -> Optional.empty();
+            case Event.ModelTitled e -> Optional.of("model " + e.model() + " is called " + e.title());
+            case Event.ModelEdited e -> Optional.of("model " + e.model() + " edited"
+                    + e.owner().map(owner -> "; its owner is " + owner).orElse(""));
+            case Event.ModelRenamed e -> Optional.of("model " + e.model() + " renamed to " + e.to());
+            case Event.ModelDeleted e -> Optional.of("model " + e.model() + " deleted" + because(e.reason()));
+            case Event.OriginRecorded e -> Optional.empty();
+            case Event.VersionDescribed e -> Optional.of(e.model() + " " + e.version() + " has a new description");
+            case Event.VersionTagged e -> Optional.of(e.model() + " " + e.version() + " has new tags");
+            case Event.StageDeclared e -> Optional.of(e.model() + " " + e.version() + " has the declared stage "
+                    + e.stage().name().toLowerCase(Locale.ROOT));
+            case Event.VersionRenamed e -> Optional.of(e.model() + " " + e.version() + " renamed to " + e.to());
+            case Event.VersionDeleted e ->
+                Optional.of(e.model() + " " + e.version() + " deleted" + because(e.reason()));
+            case Event.FileStored e -> Optional.of("file " + e.path() + " uploaded");
+            case Event.FilesDeleted e ->
+                Optional.of((e.files() == 1 ? "a file" : e.files() + " files") + " deleted at " + e.path());
             case Event.RegionPolicyProposed e ->
                 Optional.of(e.policy().region() + " proposes its policy" + in(e.commit()));
             case Event.GlobalPolicyProposed e -> Optional.of("a global policy is proposed" + in(e.commit()));

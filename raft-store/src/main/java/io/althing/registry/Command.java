@@ -17,8 +17,9 @@ public sealed interface Command {
         return List.of();
     }
 
-    /** What concerns the cluster itself. */
     sealed interface OfCluster extends Command {}
+
+    sealed interface OfCatalog extends Command permits CatalogCommand {}
 
     /** What concerns a model's versions and tags. */
     sealed interface OfModel extends Command, OnModel {}

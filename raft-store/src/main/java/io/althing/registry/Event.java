@@ -276,6 +276,39 @@ public sealed interface Event {
 
     record ServingStopped(ModelName model, List<Region> regions, String reason) implements Event {}
 
+    /** See {@link ModelDetails#title}. */
+    record ModelTitled(ModelName model, String title) implements Event {}
+
+    record ModelEdited(ModelName model, Optional<String> description, Optional<String> owner) implements Event {}
+
+    record ModelRenamed(ModelName model, ModelName to) implements Event {}
+
+    record ModelDeleted(ModelName model, String reason) implements Event {}
+
+    /** @param by who registered the version */
+    record OriginRecorded(ModelName model, VersionId version, Origin origin, String by) implements Event {}
+
+    record VersionDescribed(ModelName model, VersionId version, String description) implements Event {}
+
+    /** @param deleted keys */
+    record VersionTagged(ModelName model, VersionId version, List<TagText.Recorded> tags, List<String> deleted)
+            implements
+                Event {}
+
+    /** @param archived the versions that had the stage, and are archived now */
+    record StageDeclared(ModelName model, VersionId version, DeclaredStage stage, List<VersionId> archived)
+            implements
+                Event {}
+
+    record VersionRenamed(ModelName model, VersionId version, VersionId to) implements Event {}
+
+    record VersionDeleted(ModelName model, VersionId version, String reason) implements Event {}
+
+    record FileStored(String path, Sha256 digest, long size, String by) implements Event {}
+
+    /** @param files how many; a folder that had {@link StoredFile#AT_ONCE} may have more */
+    record FilesDeleted(String path, int files) implements Event {}
+
     /** Whether the event belongs in the audit log; what only keeps the machine running does not. */
     default boolean audited() {
         return !HOUSEKEEPING.contains(getClass());

@@ -140,7 +140,10 @@ public final class FeatureLevel {
      */
     public static final int FREEZES = 21;
 
-    private static final int OF_BUILD = Math.max(FREEZES, CommandRules.newest(Command.class));
+    /** From this level on, there are {@link CatalogCommand}s, and every model and version has its details. */
+    public static final int CATALOG = 22;
+
+    private static final int OF_BUILD = Math.max(CATALOG, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

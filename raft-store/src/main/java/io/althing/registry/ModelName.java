@@ -14,6 +14,16 @@ public record ModelName(String value) implements Comparable<ModelName> {
         }
     }
 
+    /** The name of a model that is called so: the text itself if it is a name, else its usable characters and a part of its digest. */
+    public static ModelName of(String title) {
+        if (SHAPE.matcher(title).matches()) {
+            return new ModelName(title);
+        }
+        String usable = title.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^[._-]+|-+$", "");
+        return new ModelName((usable.isEmpty() ? "model" : usable.substring(0, Math.min(usable.length(), 100))) + "-"
+                + Sha256.of(title).value().substring(0, 12));
+    }
+
     @Override
     public int compareTo(ModelName other) {
         return value.compareTo(other.value);

@@ -8,8 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One immutable version of a model.
+ * One version of a model. Its files, inputs, outputs and lineage never change.
  *
+ * @param artifacts none if its files are only at its {@link Origin}; it is never ready then
+ * @param ioSchema without inputs or outputs if they are not known; it cannot be rolled out then
  * @param metrics the trainer's own figures, name to exact decimal text
  * @param verifiedIn regions that hold the artifacts and checked their digests, sorted
  * @param ready whether regions forming a majority verified the bytes; only ready versions are rolled out or returned to
@@ -28,6 +30,16 @@ public record ModelVersion(ModelName model, VersionId version, String descriptio
     public ModelVersion verified(List<Region> regions, boolean nowReady, long index) {
         return new ModelVersion(model, version, description, artifacts, ioSchema, lineage, metrics, regions, nowReady,
                 quarantine, createdAt, index);
+    }
+
+    public ModelVersion described(String text) {
+        return new ModelVersion(model, version, text, artifacts, ioSchema, lineage, metrics, verifiedIn, ready,
+                quarantine, createdAt, revision);
+    }
+
+    public ModelVersion named(ModelName newModel, VersionId newVersion, long index) {
+        return new ModelVersion(newModel, newVersion, description, artifacts, ioSchema, lineage, metrics, verifiedIn,
+                ready, quarantine, createdAt, index);
     }
 
     public ModelVersion cleared(long index) {

@@ -47,6 +47,15 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<Excuse> EXCUSES = audited("excuse", Excuse.class);
     public static final Table<Freeze> FREEZES = audited("freeze", Freeze.class);
     public static final Table<Question> QUESTIONS = audited("question", Question.class);
+    public static final Table<ModelDetails> MODEL_DETAILS = audited("model-details", ModelDetails.class);
+    public static final Table<VersionDetails> VERSION_DETAILS = audited("version-details", VersionDetails.class);
+    public static final Table<VersionRef> VERSIONS_BY_STAGE = audited("version-by-stage", VersionRef.class);
+    public static final Table<VersionRef> VERSIONS_BY_RUN = audited("version-by-run", VersionRef.class);
+    /** Names that deleted or renamed versions had, if their model had a rollout by then. */
+    public static final Table<VersionRef> FORMER_VERSIONS = audited("former-version", VersionRef.class);
+    public static final Table<StoredFile> FILES = audited("file", StoredFile.class);
+    public static final Table<StoredFile.LoggedModel> LOGGED_MODELS = audited("logged-model",
+            StoredFile.LoggedModel.class);
     public static final Table<Heartbeat> HEARTBEATS = housekeeping("heartbeat", Heartbeat.class);
     public static final Table<RegionAgents> AGENTS = housekeeping("agents", RegionAgents.class);
     public static final Table<Blob> BLOBS = audited("blob", Blob.class);
@@ -66,15 +75,16 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
         return List.of(ACTIVE_ROLLOUTS, AGENTS, ALIASES, ROLLBACK_VOTES, BLOBS, CLOCK, DELIVERIES, DEADLINES,
                 DEADLINE_OF,
                 POLICY_SETS,
-                EXCUSES, FEATURE_LEVEL, FREEZES,
+                EXCUSES, FEATURE_LEVEL, FILES, FORMER_VERSIONS, FREEZES,
                 GENESIS,
                 GLOBAL_POLICIES, HEARTBEATS,
-                JOURNAL_MARKS, LAST_ROLLBACKS, LATEST_ROLLOUTS, LEFTOVERS, MEMBERS, MODELS, OPEN_ROLLBACK_VOTES,
+                JOURNAL_MARKS, LAST_ROLLBACKS, LATEST_ROLLOUTS, LEFTOVERS, LOGGED_MODELS, MEMBERS, MODELS,
+                MODEL_DETAILS, OPEN_ROLLBACK_VOTES,
                 PINNED_GLOBALS, PINNED_POLICIES,
                 POLICY_STATE, QUESTIONS, REGIONS, REGION_POLICIES,
                 REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SERVED, TAGS,
                 TARGETS, TOKENS,
-                VERSIONS,
+                VERSIONS, VERSIONS_BY_RUN, VERSIONS_BY_STAGE, VERSION_DETAILS,
                 VOTES);
     }
 

@@ -1,10 +1,12 @@
 package io.althing.registry;
 
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** A version's name, unique within its model, chosen by whoever registers it. */
 public record VersionId(String value) implements Comparable<VersionId> {
     private static final Pattern SHAPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+    private static final Pattern NUMBER = Pattern.compile("[1-9][0-9]{0,14}");
 
     /** @throws IllegalArgumentException if the text is not a version name: a letter or digit, then up to 63 letters, digits, dots, dashes or underscores */
     public VersionId {
@@ -12,6 +14,11 @@ public record VersionId(String value) implements Comparable<VersionId> {
             throw new IllegalArgumentException("'" + value
                     + "' is not a version name: a letter or digit, then up to 63 letters, digits, dots, dashes or underscores");
         }
+    }
+
+    /** The name as a number, if it has up to 15 digits and no leading zero. */
+    public Optional<Long> number() {
+        return Optional.of(value).filter(text -> NUMBER.matcher(text).matches()).map(Long::valueOf);
     }
 
     @Override

@@ -211,7 +211,7 @@ class AuditReplayTest {
         return List.of(aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
                 policiesRefusedAndPausesPassed(), aVersionThatCannotBeLoadedAndOneThatFailedAndServesAgain(),
                 aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo(), aRestore(),
-                aFreezeAndTwoAnswers());
+                aFreezeAndTwoAnswers(), CatalogStory.told());
     }
 
     private static Town aFreezeAndTwoAnswers() {

@@ -59,14 +59,32 @@ final class Evolution {
             case Event.TokenRevoked e -> draft.delete(Table.TOKENS, e.sha256().value());
             case Event.DeliveryNoted e -> draft.put(Table.DELIVERIES, e.webhook(), new Delivery(e.webhook(), e.next()));
             case Event.TimePassed e -> draft.put(Table.CLOCK, Table.ONLY, new Clock(at.time(), e.agreedMillis()));
-            case Event.ModelCreated e -> draft.put(Table.MODELS, e.model().value(),
-                    new Model(e.model(), e.description(), e.owner(), at.time(), at.index()));
+            case Event.ModelCreated e -> {
+                draft.put(Table.MODELS, e.model().value(),
+                        new Model(e.model(), e.description(), e.owner(), at.time(), at.index()));
+                CatalogEvolution.created(draft, e.model(), at.time());
+            }
+            case Event.ModelTitled e -> CatalogEvolution.titled(draft, e);
+            case Event.ModelEdited e -> CatalogEvolution.edited(draft, e, at);
+            case Event.ModelRenamed e -> CatalogEvolution.renamed(draft, e, at);
+            case Event.ModelDeleted e -> CatalogEvolution.deleted(draft, e.model());
+            case Event.OriginRecorded e -> CatalogEvolution.originRecorded(draft, e);
+            case Event.VersionDescribed e -> CatalogEvolution.described(draft, e, at);
+            case Event.VersionTagged e -> CatalogEvolution.tagged(draft, e, at);
+            case Event.StageDeclared e -> CatalogEvolution.declared(draft, e, at);
+            case Event.VersionRenamed e -> CatalogEvolution.renamed(draft, e, at);
+            case Event.VersionDeleted e -> CatalogEvolution.deleted(draft, e, at);
+            case Event.FileStored e -> FileDecisions.stored(draft, e, at);
+            case Event.FilesDeleted e -> FileDecisions.deleted(draft, e);
             case Event.TagSet e -> draft.put(Table.TAGS, Table.key(e.model(), e.key()),
                     new Tag(e.model(), e.key(), e.value(), at.index()));
             case Event.TagDeleted e -> draft.delete(Table.TAGS, Table.key(e.model(), e.key()));
-            case Event.VersionRegistered e -> draft.put(Table.VERSIONS, Table.key(e.model(), e.version()),
-                    new ModelVersion(e.model(), e.version(), e.description(), e.artifacts(), e.ioSchema(), e.lineage(),
-                            e.metrics(), List.of(), false, Optional.empty(), at.time(), at.index()));
+            case Event.VersionRegistered e -> {
+                var version = new ModelVersion(e.model(), e.version(), e.description(), e.artifacts(), e.ioSchema(),
+                        e.lineage(), e.metrics(), List.of(), false, Optional.empty(), at.time(), at.index());
+                draft.put(Table.VERSIONS, Table.key(e.model(), e.version()), version);
+                CatalogEvolution.registered(draft, version);
+            }
             case Event.ArtifactsVerified e -> version(draft, e.model(), e.version(),
                     v -> v.verified(plus(v.verifiedIn(), e.region()), v.ready(), at.index()));
             case Event.ArtifactsForgotten e -> version(draft, e.model(), e.version(),
@@ -151,7 +169,11 @@ final class Evolution {
     private static void raised(Draft draft, Event.FeatureLevelRaised event, Applied at) {
         Optional<Long> reached = draft.get(Table.FEATURE_LEVEL, Table.ONLY)
                 .filter(former -> former.level() >= FeatureLevel.REGIONS).map(FeatureLevel.Agreed::index);
+        boolean catalog = FeatureLevel.agreed(draft) < FeatureLevel.CATALOG && event.level() >= FeatureLevel.CATALOG;
         draft.put(Table.FEATURE_LEVEL, Table.ONLY, new FeatureLevel.Agreed(event.level(), reached.orElse(at.index())));
+        if (catalog) {
+            CatalogEvolution.begun(draft);
+        }
         if (reached.isEmpty() && event.level() >= FeatureLevel.REGIONS) {
             draft.all(Table.REGIONS, "").forEach(region -> RegionEvolution.heard(draft, region.region()));
         }

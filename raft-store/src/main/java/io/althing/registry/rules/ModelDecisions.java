@@ -5,6 +5,7 @@ import io.althing.registry.Alias;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
@@ -86,7 +87,7 @@ final class ModelDecisions {
     }
 
     /** An operator must not be able to choose a policy under which nobody else has to agree. */
-    private static Optional<Outcome> sparesApprovals(DecisionContext context, ModelName model, String key,
+    static Optional<Outcome> sparesApprovals(DecisionContext context, ModelName model, String key,
             Optional<String> value) {
         if (context.actor().has(Actor.Role.ADMIN) || !context.follows(FeatureLevel.REGIONS)) {
             return Optional.empty();
@@ -101,13 +102,12 @@ final class ModelDecisions {
     }
 
     static Outcome register(DecisionContext context, Command.RegisterVersion command) {
-        String key = Table.key(command.model(), command.version());
         if (context.state().get(Table.MODELS, command.model().value()).isEmpty()) {
             return DecisionContext.noSuch("model", command.model());
         }
-        if (context.state().get(Table.VERSIONS, key).isPresent()) {
-            return DecisionContext.refuse(new Rejection.AlreadyExists("version", key, "version '" + command.version()
-                    + "' of model '" + command.model() + "' is registered already and immutable; register a new one"));
+        Optional<Outcome> taken = taken(context, command.model(), command.version());
+        if (taken.isPresent()) {
+            return taken.get();
         }
         if (command.artifacts().isEmpty()) {
             return DecisionContext.invalid("artifacts", "[]", "a version needs at least one artifact");
@@ -115,14 +115,26 @@ final class ModelDecisions {
         if (command.ioSchema().inputs().isEmpty() || command.ioSchema().outputs().isEmpty()) {
             return DecisionContext.invalid("ioSchema", "empty", "name at least one input and one output");
         }
-        Optional<VersionId> unknownParent = command.lineage().parent()
-                .filter(p -> context.state().get(Table.VERSIONS, Table.key(command.model(), p)).isEmpty());
-        if (unknownParent.isPresent()) {
-            return DecisionContext.invalid("lineage.parent", unknownParent.get(), "no such version of this model");
-        }
-        return DecisionContext
+        return unknownParent(context, command.model(), command.lineage()).orElseGet(() -> DecisionContext
                 .accept(new Event.VersionRegistered(command.model(), command.version(), command.description(),
-                        command.artifacts(), command.ioSchema(), command.lineage(), command.metrics()));
+                        command.artifacts(), command.ioSchema(), command.lineage(), command.metrics())));
+    }
+
+    /** Why no further version can get the name. */
+    static Optional<Outcome> taken(DecisionContext context, ModelName model, VersionId version) {
+        String key = Table.key(model, version);
+        return context.state().get(Table.VERSIONS, key)
+                .map(found -> "is registered already and immutable; register a new one")
+                .or(() -> context.state().get(Table.FORMER_VERSIONS, key)
+                        .map(former -> "was deleted or renamed, and the model's history still names it; choose another name"))
+                .map(why -> DecisionContext.refuse(new Rejection.AlreadyExists("version", key,
+                        "version '" + version + "' of model '" + model + "' " + why)));
+    }
+
+    static Optional<Outcome> unknownParent(DecisionContext context, ModelName model, Lineage lineage) {
+        return lineage.parent()
+                .filter(parent -> context.state().get(Table.VERSIONS, Table.key(model, parent)).isEmpty())
+                .map(parent -> DecisionContext.invalid("lineage.parent", parent, "no such version of this model"));
     }
 
     static Outcome confirm(DecisionContext context, Command.ConfirmArtifacts command) {
@@ -132,6 +144,9 @@ final class ModelDecisions {
             return DecisionContext.noSuch("version", key);
         }
         ModelVersion version = found.get();
+        if (version.artifacts().isEmpty()) {
+            return DecisionContext.notNow("no-files", "version '" + key + "' has no files in the registry");
+        }
         if (version.verifiedIn().contains(command.region())) {
             return DecisionContext.notNow("already-verified",
                     "region " + command.region() + " has verified it already");

@@ -26,6 +26,7 @@ import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -128,8 +129,8 @@ public record RegionView(Region region, String clusterId, long index, long agree
     /** Reads the view out of the state. */
     public static RegionView of(RegistryState state, Region region, long index) {
         PolicyState policies = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial);
-        List<ServingTarget> targets = state.all(Table.MODELS, "").stream()
-                .flatMap(m -> state.get(Table.TARGETS, Table.key(m.name(), region)).stream()).toList();
+        List<ServingTarget> targets = state.all(Table.TARGETS, "").stream().filter(t -> t.region().equals(region))
+                .sorted(Comparator.comparing(ServingTarget::model)).toList();
         Optional<PolicySet> candidate = state.get(Table.POLICY_SETS, Table.ordinal(policies.candidate()))
                 .filter(e -> e.state() == PolicySet.State.CANDIDATE);
         return new RegionView(region, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), index,
@@ -156,8 +157,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
 
     private static List<Part> parts(RegistryState state, Region region) {
         Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
-        return state.all(Table.MODELS, "").stream()
-                .flatMap(m -> state.get(Table.LATEST_ROLLOUTS, m.name().value()).stream())
+        return state.all(Table.LATEST_ROLLOUTS, "").stream()
                 .flatMap(latest -> RolloutSteps.place(state, latest.rollout(), region).stream())
                 .map(place -> new Part(place.rollout(), place.part(), place.policy(),
                         Optional.of(Finding.INCONCLUSIVE).filter(finding -> Findings.asksAgain(state, place)),

@@ -32,8 +32,8 @@ public final class Regions {
 
     /** For each model, the good version that most other regions serve and this one does not, unless it was taken back here. */
     public static List<Conflict> behind(RegistryState state, Region region) {
-        List<Conflict> missed = state.all(Table.MODELS, "").stream()
-                .flatMap(model -> behind(state, region, model.name(), Map.of()).stream()).toList();
+        List<Conflict> missed = state.all(Table.LATEST_ROLLOUTS, "").stream()
+                .flatMap(latest -> behind(state, region, latest.model(), Map.of()).stream()).toList();
         if (missed.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.ABSENCES) {
             return missed;
         }

@@ -116,6 +116,7 @@ public final class Registry {
         return switch (command) {
             case Command.OfCluster c -> ClusterDecisions.decide(context, c);
             case Command.OfModel c -> ModelDecisions.decide(context, c);
+            case Command.OfCatalog c -> CatalogDecisions.decide(context, c);
             case Command.OfPolicies c -> PolicyDecisions.decide(context, c);
             case Command.OfPresence c -> RegionDecisions.decide(context, c);
             case Command.OfFreezes c -> Freezes.decide(context, c);

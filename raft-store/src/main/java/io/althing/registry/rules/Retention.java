@@ -59,26 +59,33 @@ public final class Retention {
         }
         Instant young = now.minus(Duration.ofMillis(rule.get().durationMillis()));
         Set<VersionId> needed = needed(state, model);
-        return state.all(Table.VERSIONS, model + "/").stream()
+        return state.all(Table.VERSIONS, model + "/").stream().filter(version -> !version.artifacts().isEmpty())
                 .sorted(Comparator.comparing(ModelVersion::createdAt).thenComparing(ModelVersion::version).reversed())
                 .skip(rule.get().versions())
                 .filter(version -> version.createdAt().isBefore(young) && !needed.contains(version.version()))
                 .toList();
     }
 
+    /** Where rollbacks may lead the region. */
+    static Set<VersionId> waysBack(RegistryState state, ServingTarget target) {
+        var ways = new HashSet<VersionId>();
+        target.stable().ifPresent(stable -> {
+            WayBack.of(state, target, stable).ifPresent(ways::add);
+            if (FeatureLevel.agreed(state) >= FeatureLevel.RULES) {
+                WayBack.served(state, target).stream().map(Served::version)
+                        .filter(v -> !v.equals(stable) && WayBack.sound(state, target.model(), v)).limit(STEPS_BACK)
+                        .forEach(ways::add);
+            }
+        });
+        return ways;
+    }
+
     private static Set<VersionId> needed(RegistryState state, ModelName model) {
         var needed = new HashSet<VersionId>();
         for (ServingTarget target : state.all(Table.TARGETS, model + "/")) {
             target.canary().ifPresent(canary -> needed.add(canary.version()));
-            target.stable().ifPresent(stable -> {
-                needed.add(stable);
-                WayBack.of(state, target, stable).ifPresent(needed::add);
-                if (FeatureLevel.agreed(state) >= FeatureLevel.RULES) {
-                    WayBack.served(state, target).stream().map(Served::version)
-                            .filter(v -> !v.equals(stable) && WayBack.sound(state, model, v)).limit(STEPS_BACK)
-                            .forEach(needed::add);
-                }
-            });
+            target.stable().ifPresent(needed::add);
+            needed.addAll(waysBack(state, target));
         }
         Rollbacks.running(state, model).map(Rollout::version).ifPresent(needed::add);
         state.get(Table.ACTIVE_ROLLOUTS, model.value())

@@ -37,6 +37,10 @@ final class RolloutRequests {
         if (found.isEmpty()) {
             return DecisionContext.noSuch("version", key);
         }
+        Optional<String> lacks = lacks(found.get());
+        if (lacks.isPresent()) {
+            return DecisionContext.invalid("version", command.version(), lacks.get());
+        }
         List<Region> present = context.presentRegions().stream().filter(r -> Regions.takesPart(context.state(), r))
                 .toList();
         Optional<String> held = context.regions().stream()
@@ -64,6 +68,15 @@ final class RolloutRequests {
         var next = new PendingEvents(context);
         Succession.begin(next, context, command.model(), command.rollout());
         return requested(context, context.in(next.state()), command, found.get(), scope);
+    }
+
+    private static Optional<String> lacks(ModelVersion version) {
+        if (version.artifacts().isEmpty()) {
+            return Optional.of("the registry has only the address of its files, so no region can serve it;"
+                    + " register a version with its files");
+        }
+        return Optional.of("its inputs and outputs are not known; register a version with a signature")
+                .filter(why -> version.ioSchema().inputs().isEmpty() || version.ioSchema().outputs().isEmpty());
     }
 
     /** @param next as it will be once the rollout starts */

@@ -2,10 +2,12 @@ package io.althing.registry.rules;
 
 import io.althing.registry.AccessToken;
 import io.althing.registry.Actor;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.CommandScope;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelName;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
@@ -118,9 +120,19 @@ final class TokenDecisions {
         return "--regions " + RolloutEnd.names(regions).replace(" ", "");
     }
 
+    /** A model that had a rollout may have a history in any region. */
+    private static boolean mayRemove(RegistryState state, Actor.Limits limits, ModelName model) {
+        return limits.regions().isEmpty() || !Removals.hadRollout(state, model);
+    }
+
     private static boolean within(RegistryState state, Actor.Limits limits, Command command) {
         return switch (command) {
             case CommandScope.InRegions wide when !limits.regions().isEmpty() && wide.regions().isEmpty() -> false;
+            case CatalogCommand.RenameModel rename -> limits.include(rename.model()) && limits.include(rename.to())
+                    && mayRemove(state, limits, rename.model());
+            case CatalogCommand.DeleteModel delete ->
+                limits.include(delete.model()) && mayRemove(state, limits, delete.model());
+            case CatalogCommand.OfFiles files -> true;
             case CommandScope.OnModel on -> limits.include(on.model())
                     && limits.include(command instanceof CommandScope.InRegions in ? in.regions() : List.of());
             case CommandScope.OnRollout on -> {

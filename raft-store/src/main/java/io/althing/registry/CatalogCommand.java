@@ -1,0 +1,105 @@
+package io.althing.registry;
+
+import io.althing.registry.CommandRule.By;
+import io.althing.registry.CommandRule.Effect;
+import io.althing.registry.CommandScope.OnModel;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Commands that describe, rename and delete models and versions, and that keep uploaded files by path. None changes what a region serves. */
+public sealed interface CatalogCommand extends Command.OfCatalog {
+    /** The most characters of a description, and of a model's tag. */
+    int TEXT = 5000;
+
+    /** A command about uploaded files. */
+    sealed interface OfFiles extends CatalogCommand {
+        /** Segments joined by {@code /}. */
+        String path();
+    }
+
+    /**
+     * Creates a model with its tags.
+     *
+     * @param title what the model is called if that is no {@link ModelName}; {@link ModelName#of} must give {@code model} for it
+     */
+    @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record AddModel(ModelName model, @MaxSize(256) Optional<String> title, @MaxSize(TEXT) String description,
+            String owner, List<TagText> tags) implements CatalogCommand, OnModel {}
+
+    /**
+     * Changes what is given, and leaves the rest.
+     *
+     * @param untag keys of tags to delete; a missing tag is no fault
+     */
+    @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record EditModel(ModelName model, @MaxSize(TEXT) Optional<String> description, Optional<String> owner,
+            List<TagText> tags, List<String> untag) implements CatalogCommand, OnModel {}
+
+    /**
+     * Moves a model that no region serves to another name, with its versions, tags and aliases. Its rollouts stay under the former name.
+     *
+     * @param title as in {@link AddModel}
+     */
+    @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record RenameModel(ModelName model, ModelName to, @MaxSize(256) Optional<String> title)
+            implements
+                CatalogCommand,
+                OnModel {}
+
+    /** Deletes a model that no region serves, with its versions, tags and aliases. Its rollouts stay. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.CATALOG)
+    record DeleteModel(ModelName model, @MaxSize(1000) String reason) implements CatalogCommand, OnModel {}
+
+    /**
+     * Registers a version with its tags. It can be rolled out only if it has files, inputs and outputs.
+     *
+     * @param version empty for the model's next number
+     * @param artifacts none if the files are only at the origin's source
+     */
+    @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record AddVersion(ModelName model, Optional<VersionId> version, @MaxSize(TEXT) String description,
+            @MaxSize(400) List<Artifact> artifacts, IoSchema ioSchema, Lineage lineage,
+            SortedMap<String, String> metrics, Origin origin, List<TagText> tags) implements CatalogCommand, OnModel {
+        @Override
+        public List<Blob> blobs() {
+            return TagText.blobs(tags);
+        }
+    }
+
+    /** Like {@link EditModel}. A version's files, inputs, outputs and lineage never change. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record EditVersion(ModelName model, VersionId version, @MaxSize(TEXT) Optional<String> description,
+            List<TagText> tags, List<String> untag) implements CatalogCommand, OnModel {
+        @Override
+        public List<Blob> blobs() {
+            return TagText.blobs(tags);
+        }
+    }
+
+    /** @param archiveOthers whether the model's other versions of that stage become archived */
+    @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD, since = FeatureLevel.CATALOG)
+    record DeclareStage(ModelName model, VersionId version, DeclaredStage stage, boolean archiveOthers)
+            implements
+                CatalogCommand,
+                OnModel {}
+
+    /** Renames a version that no region serves or may return to. Its aliases follow. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record RenameVersion(ModelName model, VersionId version, VersionId to) implements CatalogCommand, OnModel {}
+
+    /** Deletes a version that no region serves or may return to, and its aliases. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.CATALOG)
+    record DeleteVersion(ModelName model, VersionId version, @MaxSize(1000) String reason)
+            implements
+                CatalogCommand,
+                OnModel {}
+
+    /** Names bytes that the proposing node holds. A file of that path is replaced. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record PutFile(@MaxSize(1024) String path, Sha256 digest, long size) implements OfFiles {}
+
+    /** Deletes a file, or the first {@link StoredFile#AT_ONCE} files under a folder. Versions keep the bytes that they name. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.CATALOG)
+    record DeleteFiles(@MaxSize(1024) String path) implements OfFiles {}
+}

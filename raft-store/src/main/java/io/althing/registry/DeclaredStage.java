@@ -1,0 +1,6 @@
+package io.althing.registry;
+
+/** The stage that a person gave a version, as MLflow has them. It changes nothing that a region serves. */
+public enum DeclaredStage {
+    NONE, STAGING, PRODUCTION, ARCHIVED
+}

@@ -1,0 +1,24 @@
+package io.althing.registry;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What the catalog adds to a {@link Model}. Each model has it from {@link FeatureLevel#CATALOG} on. It outlasts a model that had a rollout.
+ *
+ * @param title what the model is called, if that is no {@link ModelName}
+ * @param lastNumber the highest {@link VersionDetails#number} ever
+ * @param updatedAt the last change of its name, description or owner, of which versions it has, or of their stages
+ * @param edited log index of the last change of its description or owner, else 0. Rollbacks read the model's own revision, so edits leave that
+ */
+public record ModelDetails(ModelName model, Optional<String> title, long lastNumber, Instant updatedAt, long edited) {
+    /** The revision that callers see and compare. */
+    public long revision(Model of) {
+        return Math.max(of.revision(), edited);
+    }
+
+    /** The name by which the model was created. */
+    public String called() {
+        return title.orElse(model.value());
+    }
+}

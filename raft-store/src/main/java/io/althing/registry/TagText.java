@@ -1,0 +1,33 @@
+package io.althing.registry;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+
+/** A tag as a command sets it. */
+public record TagText(@MaxSize(250) String key, @MaxSize(100_000) String value) {
+    /** A version's longer values, such as prompts, travel as blobs: an audit entry holds 64 KiB. */
+    private static final int INLINE = 1000;
+
+    /**
+     * A version's tag as an event has it.
+     *
+     * @param value empty if {@code blob} names it
+     * @param blob digest of the value in UTF-8
+     */
+    public record Recorded(String key, Optional<String> value, Optional<Sha256> blob) {}
+
+    public Recorded recorded() {
+        Optional<Sha256> digest = blob().map(Blob::digest);
+        return new Recorded(key, Optional.of(value).filter(inline -> digest.isEmpty()), digest);
+    }
+
+    static List<Blob> blobs(List<TagText> tags) {
+        return tags.stream().flatMap(tag -> tag.blob().stream()).toList();
+    }
+
+    private Optional<Blob> blob() {
+        return Optional.of(value).filter(text -> text.length() > INLINE)
+                .map(text -> Blob.of(text.getBytes(StandardCharsets.UTF_8)));
+    }
+}

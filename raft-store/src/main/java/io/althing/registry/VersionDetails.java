@@ -1,0 +1,70 @@
+package io.althing.registry;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What the catalog adds to a {@link ModelVersion}; agents do not get it. Each version has it from {@link FeatureLevel#CATALOG} on.
+ *
+ * @param number orders the model's versions: the version's name if that is a {@linkplain VersionId#number number}, else one more than the
+ *        highest before. Two versions may share it
+ * @param run that of its lineage
+ * @param registeredBy known if {@link CatalogCommand.AddVersion} registered it
+ * @param updatedAt the last change of its name, description or stage
+ * @param edited log index of the last change of its description, tags or stage, else 0; see {@link ModelDetails}
+ */
+public record VersionDetails(ModelName model, VersionId version, long number, DeclaredStage stage,
+        SortedMap<String, String> tags, Origin origin, Optional<String> run, Optional<String> registeredBy,
+        Instant createdAt, Instant updatedAt, long edited) {
+    public VersionDetails {
+        tags = Collections.unmodifiableSortedMap(new TreeMap<>(tags));
+    }
+
+    /** Its key in {@link Table#VERSIONS_BY_STAGE}: under {@link #ofStage}, the highest number first. */
+    public String stageKey() {
+        return ofStage(model, stage) + Table.key(Table.ordinal(Long.MAX_VALUE - number), version);
+    }
+
+    /** The prefix of a model's versions of one stage. */
+    public static String ofStage(ModelName model, DeclaredStage stage) {
+        return Table.key(model, stage.name()) + "/";
+    }
+
+    /** Its key in {@link Table#VERSIONS_BY_RUN}, under {@link #ofRun}. */
+    public Optional<String> runKey() {
+        return run.map(id -> ofRun(id) + Table.key(model, version));
+    }
+
+    /** The prefix of a run's versions. */
+    public static String ofRun(String run) {
+        return Table.key(run) + "/";
+    }
+
+    /** The revision that callers see and compare. */
+    public long revision(ModelVersion of) {
+        return Math.max(of.revision(), edited);
+    }
+
+    public VersionDetails named(ModelName newModel, VersionId newVersion, long newNumber, Applied at) {
+        return new VersionDetails(newModel, newVersion, newNumber, stage, tags, origin, run, registeredBy, createdAt,
+                at.time(), at.index());
+    }
+
+    public VersionDetails staged(DeclaredStage declared, Applied at) {
+        return new VersionDetails(model, version, number, declared, tags, origin, run, registeredBy, createdAt,
+                at.time(), at.index());
+    }
+
+    public VersionDetails tagged(SortedMap<String, String> all, Applied at) {
+        return new VersionDetails(model, version, number, stage, all, origin, run, registeredBy, createdAt, updatedAt,
+                at.index());
+    }
+
+    public VersionDetails from(Origin known, String by) {
+        return new VersionDetails(model, version, number, stage, tags, known, run, Optional.of(by), createdAt,
+                updatedAt, edited);
+    }
+}

@@ -1,0 +1,181 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Alias;
+import io.althing.registry.Applied;
+import io.althing.registry.DeclaredStage;
+import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Model;
+import io.althing.registry.ModelDetails;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Origin;
+import io.althing.registry.Table;
+import io.althing.registry.Tag;
+import io.althing.registry.VersionDetails;
+import io.althing.registry.VersionId;
+import io.althing.registry.VersionRef;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** What events change of models' and versions' details, and of their indexes. */
+final class CatalogEvolution {
+    private CatalogEvolution() {}
+
+    /** Gives every model and version its details, when the cluster reaches {@link FeatureLevel#CATALOG}. */
+    static void begun(Draft draft) {
+        draft.all(Table.MODELS, "").forEach(model -> created(draft, model.name(), model.createdAt()));
+        draft.all(Table.VERSIONS, "").stream().sorted(Comparator.comparing(ModelVersion::createdAt))
+                .forEach(version -> registered(draft, version));
+    }
+
+    static void created(Draft draft, ModelName model, Instant at) {
+        if (FeatureLevel.agreed(draft) >= FeatureLevel.CATALOG) {
+            draft.put(Table.MODEL_DETAILS, model.value(),
+                    new ModelDetails(model, Optional.empty(), lastNumber(draft, model), at, 0));
+        }
+    }
+
+    static void registered(Draft draft, ModelVersion version) {
+        if (FeatureLevel.agreed(draft) >= FeatureLevel.CATALOG) {
+            long number = version.version().number().orElse(lastNumber(draft, version.model()) + 1);
+            put(draft, new VersionDetails(version.model(), version.version(), number, DeclaredStage.NONE,
+                    new TreeMap<>(), Origin.NONE, version.lineage().run(), Optional.empty(), version.createdAt(),
+                    version.createdAt(), 0));
+            touch(draft, version.model(), number, version.createdAt());
+        }
+    }
+
+    static void titled(Draft draft, Event.ModelTitled event) {
+        draft.update(Table.MODEL_DETAILS, event.model().value(),
+                old -> new ModelDetails(old.model(), Optional.of(event.title()), old.lastNumber(), old.updatedAt(),
+                        old.edited()));
+    }
+
+    static void edited(Draft draft, Event.ModelEdited event, Applied at) {
+        draft.update(Table.MODELS, event.model().value(),
+                old -> new Model(old.name(), event.description().orElse(old.description()),
+                        event.owner().orElse(old.owner()), old.createdAt(), old.revision()));
+        draft.update(Table.MODEL_DETAILS, event.model().value(),
+                old -> new ModelDetails(old.model(), old.title(), old.lastNumber(), at.time(), at.index()));
+    }
+
+    static void renamed(Draft draft, Event.ModelRenamed event, Applied at) {
+        ModelName to = event.to();
+        String prefix = event.model() + "/";
+        List<Tag> tags = draft.all(Table.TAGS, prefix);
+        List<Alias> aliases = draft.all(Table.ALIASES, prefix);
+        List<VersionDetails> versions = draft.all(Table.VERSION_DETAILS, prefix);
+        draft.get(Table.MODELS, event.model().value()).ifPresent(old -> draft.put(Table.MODELS, to.value(),
+                new Model(to, old.description(), old.owner(), old.createdAt(), at.index())));
+        draft.put(Table.MODEL_DETAILS, to.value(),
+                new ModelDetails(to, Optional.empty(), lastNumber(draft, event.model()), at.time(), 0));
+        tags.forEach(tag -> draft.put(Table.TAGS, Table.key(to, tag.key()),
+                new Tag(to, tag.key(), tag.value(), at.index())));
+        aliases.forEach(alias -> draft.put(Table.ALIASES, Table.key(to, alias.name()),
+                new Alias(to, alias.name(), alias.version(), at.index())));
+        versions.forEach(old -> copy(draft, old, old.named(to, old.version(), old.number(), at), at));
+        deleted(draft, event.model());
+    }
+
+    static void deleted(Draft draft, ModelName model) {
+        String prefix = model + "/";
+        draft.all(Table.TAGS, prefix).forEach(tag -> draft.delete(Table.TAGS, Table.key(model, tag.key())));
+        draft.all(Table.ALIASES, prefix).forEach(alias -> draft.delete(Table.ALIASES, Table.key(model, alias.name())));
+        draft.all(Table.VERSION_DETAILS, prefix).forEach(version -> remove(draft, version));
+        draft.delete(Table.MODELS, model.value());
+        if (!Removals.hadRollout(draft, model)) {
+            draft.delete(Table.MODEL_DETAILS, model.value());
+        }
+    }
+
+    static void originRecorded(Draft draft, Event.OriginRecorded event) {
+        draft.update(Table.VERSION_DETAILS, Table.key(event.model(), event.version()),
+                old -> old.from(event.origin(), event.by()));
+    }
+
+    static void described(Draft draft, Event.VersionDescribed event, Applied at) {
+        String key = Table.key(event.model(), event.version());
+        draft.update(Table.VERSIONS, key, old -> old.described(event.description()));
+        draft.update(Table.VERSION_DETAILS, key, old -> old.staged(old.stage(), at));
+    }
+
+    static void tagged(Draft draft, Event.VersionTagged event, Applied at) {
+        draft.update(Table.VERSION_DETAILS, Table.key(event.model(), event.version()), old -> {
+            var tags = new TreeMap<>(old.tags());
+            event.tags().forEach(tag -> tags.put(tag.key(), tag.value().orElseGet(() -> tag.blob()
+                    .flatMap(digest -> draft.get(Table.BLOBS, digest.value()))
+                    .map(blob -> new String(blob.bytes(), StandardCharsets.UTF_8)).orElse(""))));
+            event.deleted().forEach(tags::remove);
+            return old.tagged(tags, at);
+        });
+    }
+
+    static void declared(Draft draft, Event.StageDeclared event, Applied at) {
+        event.archived().forEach(
+                other -> restage(draft, event.model(), other, old -> old.staged(DeclaredStage.ARCHIVED, at)));
+        restage(draft, event.model(), event.version(), old -> old.staged(event.stage(), at));
+        touch(draft, event.model(), 0, at.time());
+    }
+
+    private static void restage(Draft draft, ModelName model, VersionId version, UnaryOperator<VersionDetails> change) {
+        draft.get(Table.VERSION_DETAILS, Table.key(model, version)).ifPresent(old -> {
+            draft.delete(Table.VERSIONS_BY_STAGE, old.stageKey());
+            put(draft, change.apply(old));
+        });
+    }
+
+    static void renamed(Draft draft, Event.VersionRenamed event, Applied at) {
+        draft.get(Table.VERSION_DETAILS, Table.key(event.model(), event.version())).ifPresent(old -> {
+            long number = event.to().number().orElse(old.number());
+            copy(draft, old, old.named(event.model(), event.to(), number, at), at);
+            remove(draft, old);
+            touch(draft, event.model(), number, at.time());
+        });
+    }
+
+    static void deleted(Draft draft, Event.VersionDeleted event, Applied at) {
+        draft.get(Table.VERSION_DETAILS, Table.key(event.model(), event.version()))
+                .ifPresent(old -> remove(draft, old));
+        touch(draft, event.model(), 0, at.time());
+    }
+
+    private static void copy(Draft draft, VersionDetails from, VersionDetails to, Applied at) {
+        draft.get(Table.VERSIONS, Table.key(from.model(), from.version())).ifPresent(old -> draft.put(Table.VERSIONS,
+                Table.key(to.model(), to.version()), old.named(to.model(), to.version(), at.index())));
+        put(draft, to);
+    }
+
+    private static void put(Draft draft, VersionDetails details) {
+        var ref = new VersionRef(details.model(), details.version());
+        draft.put(Table.VERSION_DETAILS, ref.key(), details);
+        draft.put(Table.VERSIONS_BY_STAGE, details.stageKey(), ref);
+        details.runKey().ifPresent(key -> draft.put(Table.VERSIONS_BY_RUN, key, ref));
+    }
+
+    /** Regions remember by name what they served, so other files must never get the name. */
+    private static void remove(Draft draft, VersionDetails details) {
+        var ref = new VersionRef(details.model(), details.version());
+        draft.delete(Table.VERSIONS, ref.key());
+        draft.delete(Table.VERSION_DETAILS, ref.key());
+        draft.delete(Table.VERSIONS_BY_STAGE, details.stageKey());
+        details.runKey().ifPresent(key -> draft.delete(Table.VERSIONS_BY_RUN, key));
+        if (Removals.hadRollout(draft, details.model())) {
+            draft.put(Table.FORMER_VERSIONS, ref.key(), ref);
+        }
+    }
+
+    private static long lastNumber(Draft draft, ModelName model) {
+        return draft.get(Table.MODEL_DETAILS, model.value()).map(ModelDetails::lastNumber).orElse(0L);
+    }
+
+    private static void touch(Draft draft, ModelName model, long number, Instant at) {
+        draft.update(Table.MODEL_DETAILS, model.value(),
+                old -> new ModelDetails(model, old.title(), Math.max(old.lastNumber(), number), at, old.edited()));
+    }
+}

@@ -1,0 +1,165 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Actor;
+import io.althing.registry.Alias;
+import io.althing.registry.AliasName;
+import io.althing.registry.CanaryShare;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Event;
+import io.althing.registry.ModelName;
+import io.althing.registry.Outcome;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
+import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.Tag;
+import io.althing.registry.VersionId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Deleting and renaming. Both take a name away, so neither is allowed while a region may need what it names. */
+public final class Removals {
+    /** One log entry moves or deletes a whole model, and a rollback behind it in the log waits meanwhile. */
+    public static final int MOST_VERSIONS = 5000;
+
+    private Removals() {}
+
+    static Outcome delete(DecisionContext context, CatalogCommand.DeleteVersion command) {
+        var story = new PendingEvents(context);
+        aliases(context.state(), command.model(), command.version())
+                .forEach(alias -> story.add(new Event.AliasDeleted(command.model(), alias)));
+        story.add(new Event.VersionDeleted(command.model(), command.version(), command.reason()));
+        return refusal(context, command.model(), command.version(), "deleted").orElseGet(story::accepted);
+    }
+
+    static Outcome rename(DecisionContext context, CatalogCommand.RenameVersion command) {
+        List<Event> events = new ArrayList<>();
+        events.add(new Event.VersionRenamed(command.model(), command.version(), command.to()));
+        aliases(context.state(), command.model(), command.version())
+                .forEach(alias -> events.add(new Event.AliasMoved(command.model(), alias, command.to())));
+        return refusal(context, command.model(), command.version(), "renamed")
+                .or(() -> ModelDecisions.taken(context, command.model(), command.to()))
+                .orElseGet(() -> DecisionContext.accept(events));
+    }
+
+    private static List<AliasName> aliases(RegistryState state, ModelName model, VersionId version) {
+        return state.all(Table.ALIASES, model + "/").stream().filter(alias -> alias.version().equals(version))
+                .map(Alias::name).toList();
+    }
+
+    private static Optional<Outcome> refusal(DecisionContext context, ModelName model, VersionId version,
+            String act) {
+        return CatalogDecisions.stale(context, model, version).or(() -> use(context.state(), model, version)
+                .map(why -> DecisionContext.notNow("in-use",
+                        model + " " + version + " cannot be " + act + ": " + why)));
+    }
+
+    /** Why the version cannot be deleted or renamed now, for people. */
+    public static Optional<String> use(RegistryState state, ModelName model, VersionId version) {
+        List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
+        List<Region> serving = targets.stream().filter(t -> held(state, t).anyMatch(version::equals))
+                .map(ServingTarget::region).toList();
+        if (!serving.isEmpty()) {
+            return Optional.of("it is served in " + RolloutEnd.names(serving));
+        }
+        Optional<Rollout> open = open(state, model).filter(rollout -> rollout.version().equals(version)).findFirst();
+        if (open.isPresent()) {
+            return open.map(Removals::unfinished);
+        }
+        List<Region> returning = targets.stream().filter(t -> Retention.waysBack(state, t).contains(version))
+                .map(ServingTarget::region).toList();
+        if (!returning.isEmpty()) {
+            return Optional.of("a rollback may return to it in " + RolloutEnd.names(returning));
+        }
+        // a rollback without a version means this one
+        return Rollbacks.latest(state, model).filter(rollout -> rollout.version().equals(version))
+                .filter(rollout -> targets.stream().anyMatch(t -> t.stable().isPresent()))
+                .map(rollout -> "it is the version of the model's latest rollout, " + rollout.id()
+                        + "; try again after the next one");
+    }
+
+    /** What the region is to serve, and what it may still serve. */
+    private static Stream<VersionId> held(RegistryState state, ServingTarget target) {
+        return Stream.of(target.stable().stream(), target.canary().stream().map(CanaryShare::version),
+                target.lingering().stream(),
+                state.get(Table.LEFTOVERS, Table.key(target.model(), target.region())).stream()
+                        .flatMap(leftover -> leftover.unconfirmed().stream()))
+                .flatMap(versions -> versions);
+    }
+
+    private static Stream<Rollout> open(RegistryState state, ModelName model) {
+        return Stream.of(Table.ACTIVE_ROLLOUTS, Table.LATEST_ROLLOUTS)
+                .flatMap(table -> state.get(table, model.value()).stream())
+                .flatMap(named -> state.get(Table.ROLLOUTS, named.rollout().value()).stream())
+                .filter(rollout -> !rollout.ended(state));
+    }
+
+    private static String unfinished(Rollout rollout) {
+        return "rollout " + rollout.id() + " has not ended: althing rollout show " + rollout.id();
+    }
+
+    /** Whether agents, policies and history may know the model's versions by their names. */
+    static boolean hadRollout(RegistryState state, ModelName model) {
+        return state.get(Table.LATEST_ROLLOUTS, model.value()).isPresent();
+    }
+
+    static Outcome delete(DecisionContext context, CatalogCommand.DeleteModel command) {
+        return refusal(context, command.model(), "deleted")
+                .orElseGet(() -> DecisionContext.accept(new Event.ModelDeleted(command.model(), command.reason())));
+    }
+
+    static Outcome rename(DecisionContext context, CatalogCommand.RenameModel command) {
+        RegistryState state = context.state();
+        List<Event> events = new ArrayList<>();
+        events.add(new Event.ModelRenamed(command.model(), command.to()));
+        command.title().ifPresent(title -> events.add(new Event.ModelTitled(command.to(), title)));
+        return CatalogDecisions.unfitName(context, command.to(), command.title())
+                .or(() -> Optional.of(command.to()).filter(name -> hadRollout(state, name))
+                        .map(name -> DecisionContext.invalid("to", name, "a model of this name had rollouts, and"
+                                + " their history would be taken for this one's; choose another name")))
+                .or(() -> refusal(context, command.model(), "renamed"))
+                .orElseGet(() -> DecisionContext.accept(events));
+    }
+
+    private static Optional<Outcome> refusal(DecisionContext context, ModelName model, String act) {
+        return CatalogDecisions.stale(context, model).or(() -> use(context.state(), model)
+                .map(why -> DecisionContext.notNow("in-use", model + " cannot be " + act + ": " + why)))
+                .or(() -> needsAdmin(context, model, act))
+                .or(() -> Optional.of(context.state().range(Table.VERSION_DETAILS, model + "/", Optional.empty(),
+                        MOST_VERSIONS + 1)).filter(rows -> rows.size() > MOST_VERSIONS)
+                        .map(rows -> DecisionContext.notNow("too-many-versions", model + " cannot be " + act
+                                + " with more than " + MOST_VERSIONS + " versions; delete versions first")));
+    }
+
+    /** Why the model cannot be deleted or renamed now, for people. */
+    public static Optional<String> use(RegistryState state, ModelName model) {
+        List<ServingTarget> targets = state.all(Table.TARGETS, model + "/").stream()
+                .filter(target -> held(state, target).findAny().isPresent()).toList();
+        String regions = RolloutEnd.names(targets.stream().map(ServingTarget::region).toList());
+        if (targets.stream().anyMatch(target -> target.stable().isPresent() || target.canary().isPresent())) {
+            return Optional.of("it is served in " + regions + "; stop it first: althing model stop " + model);
+        }
+        return targets.isEmpty()
+                ? open(state, model).findFirst().map(Removals::unfinished)
+                : Optional.of("its stop is not confirmed in " + regions);
+    }
+
+    /** A new model under the name has the old one's callers, and none of the tags by which policies ask for approvals. */
+    private static Optional<Outcome> needsAdmin(DecisionContext context, ModelName model, String act) {
+        if (context.actor().has(Actor.Role.ADMIN)) {
+            return Optional.empty();
+        }
+        if (hadRollout(context.state(), model)) {
+            return Optional.of(DecisionContext.refuse(new Rejection.NotPermitted(context.actor().id(),
+                    context.proposal().command().getClass().getSimpleName(),
+                    model + " had a rollout, so it can be " + act + " only by an admin")));
+        }
+        List<String> keys = context.state().all(Table.TAGS, model + "/").stream().map(Tag::key).toList();
+        return Optional.of(CatalogDecisions.tagged(context, new PendingEvents(context), model, List.of(), keys))
+                .filter(outcome -> outcome instanceof Outcome.Rejected);
+    }
+}

@@ -1,0 +1,42 @@
+package io.althing.store;
+
+import static io.althing.registry.Town.OPERATOR;
+
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.CatalogStoryTest;
+import io.althing.registry.DeclaredStage;
+import io.althing.registry.ModelName;
+import io.althing.registry.Sha256;
+import io.althing.registry.TagText;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import java.util.List;
+import java.util.Optional;
+
+/** An upgraded cluster in which every command of the catalog is given. */
+final class CatalogStory {
+    private CatalogStory() {}
+
+    static Town told() {
+        Town town = Town.old(policy -> policy, policy -> policy);
+        town.upgraded();
+        ModelName model = ModelName.of("Churn (EU)");
+        var one = new VersionId("1");
+        List<TagText> tags = List.of(new TagText("template", "Answer {{question}}. ".repeat(60)));
+        town.does(OPERATOR, new CatalogCommand.AddModel(model, Optional.of("Churn (EU)"), "", "olga", tags));
+        town.does(OPERATOR,
+                new CatalogCommand.EditModel(model, Optional.of("churn"), Optional.of("anna"), List.of(),
+                        List.of("template")));
+        town.does(OPERATOR, CatalogStoryTest.elsewhere(model, tags.getFirst()));
+        town.does(OPERATOR, new CatalogCommand.EditVersion(model, one, Optional.of("first"),
+                List.of(new TagText("checked", "yes")), List.of("template")));
+        town.does(OPERATOR, new CatalogCommand.DeclareStage(model, one, DeclaredStage.STAGING, true));
+        town.does(OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V2, new VersionId("2")));
+        town.does(OPERATOR, new CatalogCommand.DeleteVersion(Town.DIGITS, Town.V3, "wrong data"));
+        town.does(OPERATOR, new CatalogCommand.RenameModel(model, new ModelName("churn"), Optional.empty()));
+        town.does(OPERATOR, new CatalogCommand.DeleteModel(new ModelName("churn"), "a trial"));
+        town.does(OPERATOR, new CatalogCommand.PutFile("team/MLmodel", Sha256.of("bytes"), 5));
+        town.does(OPERATOR, new CatalogCommand.DeleteFiles("team"));
+        return town;
+    }
+}
