@@ -83,10 +83,13 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     }
 
     private Optional<String> servedSince(ApiClient client, Instant time) {
-        return targets(client).filter(target -> target.hasNonNull("stable") && isFor(Views.text(target, "region")))
-                .filter(target -> registered(client, Views.text(target, "stable")).filter(time::isBefore).isPresent())
-                .findFirst().map(target -> Views.text(target, "region") + " serves " + Views.text(target, "stable")
-                        + ", which was registered after " + asked.version());
+        return targets(client).filter(target -> isFor(Views.text(target, "region")))
+                .flatMap(target -> Stream.of(target.path("stable"), target.at("/canary/version"))
+                        .filter(JsonNode::isTextual).map(JsonNode::asText)
+                        .filter(version -> registered(client, version).filter(time::isBefore).isPresent())
+                        .map(version -> Views.text(target, "region") + " serves " + version
+                                + ", which was registered after " + asked.version()))
+                .findFirst();
     }
 
     private boolean isFor(String region) {

@@ -147,13 +147,14 @@ class PolicyWatchTest extends PolicyWatchSetUp {
     }
 
     @ParameterizedTest
-    @CsvSource({"09, 0", "11, 1"})
-    void a_restart_does_not_replace_a_version_that_was_registered_after_the_file_s(String hour, int requests)
-            throws IOException {
+    @CsvSource({"09, v3, v1, 0", "11, v3, v1, 1", "09, v1, v3, 0", "11, v1, v3, 1"})
+    void a_restart_does_not_replace_a_version_that_was_registered_after_the_file_s(String hour, String stable,
+            String canary, int requests) throws IOException {
         us.answer("GET /v1/models/digits/versions/v2", 200, "{\"createdAt\":\"2026-03-01T" + hour + ":00:00Z\"}")
                 .answer("GET /v1/models/digits/versions/v3", 200, "{\"createdAt\":\"2026-03-01T10:00:00Z\"}")
-                .answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200,
-                        "{\"items\":[{\"region\":\"us-east\",\"stable\":\"v3\"}]}");
+                .answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200, """
+                        {"items": [{"region": "us-east", "stable": "%s", "canary": {"version": "%s"}}]}"""
+                        .formatted(stable, canary));
         Path file = Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v2", "better"));
         PolicyWatch watch = watch();
         look(watch, 5);
