@@ -231,15 +231,18 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return answer.status() == MISSING ? Stream.empty() : answer.orThrow().json().path("items").valueStream();
     }
 
-    /** Whether each of the file's regions is meant to serve its version and no other, and no rollout is about to change that. */
+    /** Whether each of the file's regions is meant to serve its version and no other, after a monitoring if there is one, and no rollout is about to change that. */
     boolean isFulfilled(ApiClient client) {
-        return rollouts(client).noneMatch(rollout -> ADVANCING.contains(Views.text(rollout, "state")))
-                && isServed(client);
+        List<String> states = rollouts(client).map(rollout -> Views.text(rollout, "state")).toList();
+        return states.stream().noneMatch(ADVANCING::contains) && isServed(client, states.contains("monitoring"));
     }
 
-    private boolean isServed(ApiClient client) {
-        List<String> having = targets(client).filter(target -> !target.hasNonNull("canary")
-                && Views.text(target, "stable").equals(asked.version().value()))
+    /** @param monitoring whether a canary has passed all its steps; otherwise it is being rolled back */
+    private boolean isServed(ApiClient client, boolean monitoring) {
+        String version = asked.version().value();
+        List<String> having = targets(client).filter(target -> target.hasNonNull("canary")
+                ? monitoring && target.at("/canary/version").asText().equals(version)
+                : Views.text(target, "stable").equals(version))
                 .map(target -> Views.text(target, "region")).toList();
         return !having.isEmpty() && regions(client).allMatch(having::contains);
     }

@@ -191,6 +191,19 @@ class WaitingFilesTest {
         assertThat(said).filteredOn(line -> line.startsWith(file.toString())).last().asString().contains(outcome);
     }
 
+    @ParameterizedTest
+    @CsvSource({"v1, v2, its regions serve v2 already", "v2, v3, trying again"})
+    void a_version_that_is_monitored_counts_as_served(String stable, String monitored, String outcome) {
+        us.answer(START, 409, "{\"rule\":\"too-many-rollouts\"}");
+        euWestServes(stable, monitored + " monitoring 10");
+        us.answer("GET /v1/rollouts/R10", 200, "{\"parts\":[]}").answer(SERVING, 200, """
+                {"items": [{"region": "eu-west", "stable": "%s", "canary": {"version": "%s"}}]}"""
+                .formatted(stable, monitored));
+        look();
+
+        assertThat(said).last().asString().contains(outcome);
+    }
+
     /** eu-west went back by itself at that time, and watches for ten minutes at most; it is given up after five more. */
     private void euWestAloneWentBack(String rollouts, String recovery, String at) {
         euWestServes("v0", rollouts);
