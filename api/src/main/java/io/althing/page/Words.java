@@ -7,6 +7,7 @@ import io.althing.registry.GitCommit;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
+import io.althing.registry.Rollout;
 import io.althing.registry.VersionId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -117,7 +118,7 @@ public final class Words {
             case Event.CandidateRejected e -> Optional.of("policies not agreed on" + because(e.why()));
             case Event.RolloutRequested e ->
                 Optional.of("rollout of " + e.model() + " " + e.version() + " requested by " + e.requestedBy()
-                        + in(e.commit()));
+                        + in(e.commit()) + (e.state() == Rollout.State.AWAITING_APPROVAL ? "; it needs approval" : ""));
             case Event.RolloutApproved e -> Optional.of("approved by " + e.approval().by());
             case Event.RolloutMoved e -> Optional.of("rollout " + of(e.state()) + because(e.why()));
             case Event.RegionAdvanced e -> Optional.of(e.region() + (e.promoted()

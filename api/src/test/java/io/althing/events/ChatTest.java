@@ -69,6 +69,15 @@ class ChatTest {
     }
 
     @Test
+    void people_read_that_a_rollout_needs_approval() {
+        var request = new Command.RequestRollout(DIGITS, Town.DIGITS, Town.V2, List.of(), "better");
+        assertThat(lines(List.of(), 1, Town.serving(1).does(Town.OPERATOR, request)))
+                .containsExactly("rollout of digits v2 requested by olga; it needs approval");
+        assertThat(lines(List.of(), 1, Town.serving(0).does(Town.OPERATOR, request)))
+                .containsExactly("rollout of digits v2 requested by olga");
+    }
+
+    @Test
     void a_reason_calls_no_whole_channel() {
         assertThat(lines(new Event.RolloutMoved(DIGITS, Rollout.State.PAUSED, "as @channel and @allan asked")))
                 .singleElement().asString().doesNotContain("@channel").contains("channel and @allan asked");
