@@ -37,7 +37,7 @@ import java.util.stream.StreamSupport;
 record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     private static final int MISSING = 404;
     private static final String ROLLED_BACK = "model-rolled-back";
-    private static final Set<String> ADVANCING = Set.of("awaiting-approval", "running", "paused");
+    static final Set<String> ADVANCING = Set.of("awaiting-approval", "running", "paused");
 
     FileRollout(Path path, RequestedRollout asked, Blob file) {
         this(path, asked, file, "");

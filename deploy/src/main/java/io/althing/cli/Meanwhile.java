@@ -20,6 +20,8 @@ final class Meanwhile {
     private boolean retried;
     /** The setbacks that are older than the file. */
     private Optional<Set<Setback>> known = Optional.empty();
+    /** The model's newest rollout when the file was first tried, if it ran or awaited approval then. */
+    private Optional<String> advancing = Optional.empty();
 
     /** @param region that has gone back from the version; empty if the rollout itself failed */
     private record Setback(String rollout, boolean over, String region) {}
@@ -43,6 +45,11 @@ final class Meanwhile {
                 its.stream().limit(1).flatMap(newest -> file.rolledBackSince(client, came).stream()
                         .map(region -> new Setback(Views.text(newest, "id"), true, region))))
                 .toList();
+        if (known.isEmpty()) {
+            advancing = all.stream().limit(1)
+                    .filter(rollout -> FileRollout.ADVANCING.contains(Views.text(rollout, "state")))
+                    .findFirst().map(rollout -> Views.text(rollout, "id"));
+        }
         // if the cluster could not be asked when the file came, the newest rollout may have failed since
         boolean unsure = retried && known.isEmpty();
         Set<Setback> before = known.orElseGet(() -> setbacks.stream().filter(Setback::over)
@@ -60,9 +67,11 @@ final class Meanwhile {
                 .map(why -> "starts nothing, since " + why + "; to start another: " + file.command());
     }
 
-    /** Whether the rollout was requested after the file came, in the regions that the file names. */
+    /** Whether the rollout was advancing when the file came or was requested later, in the regions that the file names. */
     private boolean serves(JsonNode rollout, FileRollout file) {
-        return rollout.hasNonNull("requestedAt") && Instant.parse(Views.text(rollout, "requestedAt")).isAfter(came)
+        boolean later = rollout.hasNonNull("requestedAt")
+                && Instant.parse(Views.text(rollout, "requestedAt")).isAfter(came);
+        return (later || advancing.equals(Optional.of(Views.text(rollout, "id"))))
                 && file.asked().regions().stream().allMatch(region -> reaches(rollout, region.value()));
     }
 

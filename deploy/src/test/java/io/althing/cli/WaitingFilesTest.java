@@ -127,6 +127,23 @@ class WaitingFilesTest {
         assertThat(said).last().asString().contains(outcome);
     }
 
+    @ParameterizedTest
+    @CsvSource({"v2 running 10, another version has followed", "v2 awaiting-approval 10, another version has followed",
+            "v2 paused 10, another version has followed",
+            "v2 monitoring 10, started rollout NEW",
+            "v2 paused 10; v3 awaiting-approval 11, started rollout NEW"})
+    void it_does_not_replace_the_successor_of_the_rollout_of_its_version_for_which_it_waited(String first,
+            String outcome) {
+        us.answer("GET /v1/rollouts/R10", 200, "{\"parts\":[]}");
+        euWestServes("v1", first);
+        look();
+        euWestServes("v3", "v2 succeeded 10; v3 succeeded 11");
+        us.answer(START, 201, "{\"id\":\"NEW\"}");
+        look();
+
+        assertThat(said).last().asString().contains(outcome);
+    }
+
     private void rolloutOfV1Is(String state, String recovery) {
         euWestServes("v0", "v1 " + state + " 09");
         us.answer("GET /v1/rollouts/R09", 200, """
