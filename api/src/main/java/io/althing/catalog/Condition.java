@@ -1,0 +1,94 @@
+package io.althing.catalog;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a tag, a metric or a parameter must be: {@code team=risk}, {@code accuracy>=0.9}, or {@code team} for any value. It never holds if the name
+ * is missing.
+ */
+public final class Condition {
+    private static final Pattern SHAPE = Pattern.compile("([^=!<>]+)(?:(==?|!=|<=?|>=?)(.*))?", Pattern.DOTALL);
+    private static final int LONGEST_NUMBER = 400;
+
+    private final String name;
+    private final String operator;
+    private final String value;
+    private final Optional<BigDecimal> number;
+
+    private Condition(String text, boolean numbersAreEqualByValue) {
+        Matcher parts = SHAPE.matcher(text);
+        if (!parts.matches() || parts.group(1).isBlank()) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a condition: a name, alone or with =, !=, <, <=, > or >= and a value");
+        }
+        name = parts.group(1).strip();
+        operator = Objects.requireNonNullElse(parts.group(2), "");
+        value = Objects.requireNonNullElse(parts.group(3), "").strip();
+        boolean ordering = operator.startsWith("<") || operator.startsWith(">");
+        number = ordering || numbersAreEqualByValue ? number(value) : Optional.empty();
+        if (ordering && number.isEmpty()) {
+            throw noNumber(text);
+        }
+    }
+
+    /**
+     * A condition on a tag, for which {@code 1.10} is not {@code 1.1}.
+     *
+     * @throws IllegalArgumentException if the text is no condition; the message is for people
+     */
+    public static Condition onTag(String text) {
+        return new Condition(text, false);
+    }
+
+    /** Like {@link #onTag}, but {@code 1e-3} equals {@code 0.001}. */
+    public static Condition onParameter(String text) {
+        return new Condition(text, true);
+    }
+
+    /** Like {@link #onParameter}, and the value must be a number. */
+    public static Condition onMetric(String text) {
+        var condition = new Condition(text, true);
+        if (!condition.operator.isEmpty() && condition.number.isEmpty()) {
+            throw condition.noNumber(text);
+        }
+        return condition;
+    }
+
+    private IllegalArgumentException noNumber(String text) {
+        return new IllegalArgumentException(
+                "'" + text + "' needs a number after " + operator + ", such as " + name + operator + "0.9");
+    }
+
+    static Optional<BigDecimal> number(String text) {
+        try {
+            return text.length() > LONGEST_NUMBER ? Optional.empty() : Optional.of(new BigDecimal(text));
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    static boolean all(List<Condition> conditions, Map<String, String> values) {
+        return conditions.stream().allMatch(condition -> Optional.ofNullable(values.get(condition.name))
+                .filter(condition::holds).isPresent());
+    }
+
+    private boolean holds(String found) {
+        Optional<Integer> sign = number.flatMap(wanted -> number(found).map(is -> is.compareTo(wanted)));
+        boolean equal = sign.map(s -> s == 0).orElseGet(() -> found.strip().equals(value));
+        return switch (operator) {
+            case "" -> true;
+            case "!=" -> !equal;
+            case "<" -> sign.filter(s -> s < 0).isPresent();
+            case "<=" -> sign.filter(s -> s <= 0).isPresent();
+            case ">" -> sign.filter(s -> s > 0).isPresent();
+            case ">=" -> sign.filter(s -> s >= 0).isPresent();
+            default -> equal;
+        };
+    }
+}

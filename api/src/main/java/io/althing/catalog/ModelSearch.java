@@ -1,0 +1,68 @@
+package io.althing.catalog;
+
+import io.althing.registry.Model;
+import io.althing.registry.ModelDetails;
+import io.althing.registry.ModelName;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Table;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The models that meet all conditions.
+ *
+ * @param name a part of the name or the title, in any case
+ */
+public record ModelSearch(Optional<String> name, Optional<String> owner, List<Condition> tags, Period created,
+        Order order) {
+    /** Every model, the newest first. */
+    public static final ModelSearch ALL = new ModelSearch(Optional.empty(), Optional.empty(), List.of(),
+            Period.ALWAYS, Order.NEWEST_FIRST);
+
+    /** @throws IllegalArgumentException if the order is by a metric */
+    public ModelSearch {
+        tags = List.copyOf(tags);
+        if (order.by() == Order.By.METRIC) {
+            throw new IllegalArgumentException("models have no metrics; sort them by newest, oldest, name or name:desc");
+        }
+    }
+
+    /**
+     * Finds a page. It may read every model, and holds only a page in memory: do not call it on an event loop.
+     *
+     * @param after {@link Found#next} of the page before
+     * @throws IllegalArgumentException unless the order {@linkplain Order#gave gave} that position
+     */
+    public Found<ModelEntry> page(RegistryState state, Optional<String> after, int size) {
+        var selection = new Selection<Model>(order, after, size);
+        boolean asStored = order.by() == Order.By.NAME && !order.descending();
+        for (Model model : Selection.rows(state, Table.MODELS, "", selection.after().filter(last -> asStored))) {
+            selection.offer(position(model), () -> Optional.of(model).filter(row -> matches(state, row)));
+            if (asStored && selection.full()) {
+                break;
+            }
+        }
+        Found<Model> found = selection.page();
+        return new Found<>(found.items().stream().map(model -> ModelEntry.of(state, model)).toList(), found.next());
+    }
+
+    private String position(Model model) {
+        return (order.by() == Order.By.CREATED ? Selection.position(model.createdAt()) : "") + model.name();
+    }
+
+    private boolean matches(RegistryState state, Model model) {
+        return created.has(model.createdAt()) && owner.map(model.owner()::equals).orElse(true)
+                && name.map(part -> called(state, model.name(), part)).orElse(true)
+                && (tags.isEmpty() || Condition.all(tags, ModelEntry.of(state, model).tags()));
+    }
+
+    private static boolean called(RegistryState state, ModelName model, String part) {
+        return contains(model.value(), part) || state.get(Table.MODEL_DETAILS, model.value())
+                .flatMap(ModelDetails::title).filter(title -> contains(title, part)).isPresent();
+    }
+
+    static boolean contains(String text, String part) {
+        return text.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
+    }
+}

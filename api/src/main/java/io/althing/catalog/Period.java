@@ -1,0 +1,18 @@
+package io.althing.catalog;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * When something was created.
+ *
+ * @param since at that time or later
+ * @param until before that time
+ */
+public record Period(Optional<Instant> since, Optional<Instant> until) {
+    public static final Period ALWAYS = new Period(Optional.empty(), Optional.empty());
+
+    boolean has(Instant time) {
+        return since.filter(time::isBefore).isEmpty() && until.filter(end -> !time.isBefore(end)).isEmpty();
+    }
+}

@@ -1,0 +1,132 @@
+package io.althing.catalog;
+
+import io.althing.registry.DeclaredStage;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegistryState;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.VersionDetails;
+import io.althing.registry.VersionRef;
+import java.math.BigDecimal;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * The versions that meet all conditions.
+ *
+ * @param model empty for all models
+ * @param name a part of the version's name, in any case
+ * @param stages its stage in all regions is one of these; none for any
+ */
+public record VersionSearch(Optional<ModelName> model, Optional<String> name, List<Condition> tags, Set<Stage> stages,
+        List<Condition> metrics, List<Condition> parameters, MadeOf madeOf, Period created, Order order) {
+    /** Versions of these stages are among the targets or have a declared stage. */
+    private static final Set<Stage> INDEXED = Set.of(Stage.STAGED, Stage.CANARY, Stage.PRODUCTION);
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+
+    public VersionSearch {
+        tags = List.copyOf(tags);
+        stages = Set.copyOf(stages);
+        metrics = List.copyOf(metrics);
+        parameters = List.copyOf(parameters);
+    }
+
+    /** Every version of a model, or of all models, the newest first. */
+    public static VersionSearch of(Optional<ModelName> model) {
+        return new VersionSearch(model, Optional.empty(), List.of(), Set.of(), List.of(), List.of(), MadeOf.ANYTHING,
+                Period.ALWAYS, Order.NEWEST_FIRST);
+    }
+
+    /** What is made from a version, the newest first. Older versions mean another parent, which had the name before. */
+    public static VersionSearch childrenOf(ModelVersion parent) {
+        return new VersionSearch(Optional.of(parent.model()), Optional.empty(), List.of(), Set.of(), List.of(),
+                List.of(), new MadeOf(Optional.of(parent.version()), Optional.empty(), Optional.empty(),
+                        Optional.empty()),
+                new Period(Optional.of(parent.createdAt()), Optional.empty()), Order.NEWEST_FIRST);
+    }
+
+    /**
+     * Finds a page. It may read every version, and holds only a page in memory: do not call it on an event loop.
+     *
+     * @param after {@link Found#next} of the page before
+     * @throws IllegalArgumentException unless the order {@linkplain Order#gave gave} that position
+     */
+    public Found<VersionEntry> page(RegistryState state, Optional<String> after, int size) {
+        var selection = new Selection<ModelVersion>(order, after, size);
+        var entries = new VersionEntries(state);
+        candidates(state, version -> {
+            if (matches(version)) {
+                selection.offer(position(version), () -> Optional.of(version)
+                        .filter(row -> (tags.isEmpty() && stages.isEmpty()) || matches(entries.of(row))));
+            }
+        });
+        Found<ModelVersion> found = selection.page();
+        return new Found<>(found.items().stream().map(entries::of).toList(), found.next());
+    }
+
+    /** May name a version twice. */
+    private void candidates(RegistryState state, Consumer<ModelVersion> each) {
+        String ofModel = model.map(one -> one + "/").orElse("");
+        Consumer<VersionRef> named = ref -> state.get(Table.VERSIONS, ref.key()).ifPresent(each);
+        if (madeOf.run().isPresent() && FeatureLevel.agreed(state) >= FeatureLevel.CATALOG) {
+            Selection.rows(state, Table.VERSIONS_BY_RUN, VersionDetails.ofRun(madeOf.run().get()) + ofModel,
+                    Optional.empty()).forEach(named);
+        } else if (!stages.isEmpty() && INDEXED.containsAll(stages)) {
+            for (ServingTarget target : Selection.rows(state, Table.TARGETS, ofModel, Optional.empty())) {
+                target.stable().ifPresent(stable -> named.accept(new VersionRef(target.model(), stable)));
+                target.canary().ifPresent(canary -> named.accept(new VersionRef(target.model(), canary.version())));
+            }
+            if (stages.contains(Stage.STAGED)) {
+                model.ifPresentOrElse(one -> declared(state, one, named),
+                        () -> Selection.rows(state, Table.MODELS, "", Optional.empty())
+                                .forEach(row -> declared(state, row.name(), named)));
+            }
+        } else {
+            Selection.rows(state, Table.VERSIONS, ofModel, Optional.empty()).forEach(each);
+        }
+    }
+
+    private static void declared(RegistryState state, ModelName model, Consumer<VersionRef> each) {
+        for (DeclaredStage stage : List.of(DeclaredStage.STAGING, DeclaredStage.PRODUCTION)) {
+            Selection.rows(state, Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage), Optional.empty())
+                    .forEach(each);
+        }
+    }
+
+    private boolean matches(ModelVersion version) {
+        return created.has(version.createdAt()) && madeOf.matches(version.lineage())
+                && name.map(part -> ModelSearch.contains(version.version().value(), part)).orElse(true)
+                && Condition.all(metrics, version.metrics())
+                && Condition.all(parameters, version.lineage().parameters());
+    }
+
+    private boolean matches(VersionEntry entry) {
+        return Condition.all(tags, entry.tags()) && (stages.isEmpty() || stages.contains(entry.stages().overall()));
+    }
+
+    private String position(ModelVersion version) {
+        String id = version.version().value();
+        // each number follows its length, so that 9 is before 10
+        String byName = version.model() + " "
+                + DIGITS.matcher(id).replaceAll(digits -> (digits.group().length() + 10) + digits.group());
+        return switch (order.by()) {
+            case NAME -> byName;
+            case CREATED -> Selection.position(version.createdAt()) + byName;
+            case METRIC -> Optional.ofNullable(version.metrics().get(order.metric())).flatMap(Condition::number)
+                    .map(VersionSearch::position).orElse(order.descending() ? "!" : "~")
+                    + Selection.position(version.createdAt()) + byName;
+        };
+    }
+
+    /** The bits of a double sort as it does, once the sign is flipped, and all bits of a negative one. */
+    private static String position(BigDecimal number) {
+        long bits = Double.doubleToLongBits(number.doubleValue());
+        return HexFormat.of().toHexDigits(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
+    }
+}
