@@ -24,7 +24,8 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
     public ModelSearch {
         tags = List.copyOf(tags);
         if (order.by() == Order.By.METRIC) {
-            throw new IllegalArgumentException("models have no metrics; sort them by newest, oldest, name or name:desc");
+            throw new IllegalArgumentException(
+                    "models have no metrics; sort them by newest, oldest, name or name:desc");
         }
     }
 

@@ -1,6 +1,5 @@
 package io.althing.catalog;
 
-
 /**
  * The order of a search's results.
  *
@@ -34,6 +33,15 @@ public record Order(By by, String metric, boolean descending) {
         }
         throw new IllegalArgumentException("'" + text
                 + "' is not an order: newest, oldest, name, name:desc, metric:NAME (highest first) or metric:NAME:asc");
+    }
+
+    /** Like {@link #of}, without the orders by a metric. */
+    public static Order ofModels(String text) {
+        if (!text.matches("newest|oldest|name(:asc|:desc)?")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not an order of models: newest, oldest, name or name:desc");
+        }
+        return of(text);
     }
 
     /** Whether a search in this order gave out the position. */

@@ -13,6 +13,11 @@ public record Period(Optional<Instant> since, Optional<Instant> until) {
     public static final Period ALWAYS = new Period(Optional.empty(), Optional.empty());
 
     boolean has(Instant time) {
-        return since.filter(time::isBefore).isEmpty() && until.filter(end -> !time.isBefore(end)).isEmpty();
+        return meets(time, time);
+    }
+
+    /** Whether it has a time from the first to the last. */
+    boolean meets(Instant first, Instant last) {
+        return since.filter(last::isBefore).isEmpty() && until.filter(end -> !first.isBefore(end)).isEmpty();
     }
 }

@@ -33,14 +33,21 @@ final class Selection<T> {
 
     /** @param match asked only if the position belongs on the page; empty if the item does not match */
     void offer(String position, Supplier<Optional<T>> match) {
-        if (after.filter(last -> direction.compare(position, last) <= 0).isPresent()
-                || (full() && direction.compare(position, first.lastKey()) > 0)) {
+        if (!wants(position, position)) {
             return;
         }
         match.get().ifPresent(item -> first.put(position, item));
         if (first.size() > size + 1) {
             first.pollLastEntry();
         }
+    }
+
+    /** Whether a position between the two may still belong on the page. */
+    boolean wants(String lowest, String highest) {
+        String from = order.descending() ? highest : lowest;
+        String to = order.descending() ? lowest : highest;
+        return after.filter(last -> direction.compare(to, last) <= 0).isEmpty()
+                && !(full() && direction.compare(from, first.lastKey()) > 0);
     }
 
     /** Whether it has a page, and an item that shows that another page follows. */
@@ -59,7 +66,7 @@ final class Selection<T> {
 
     /** Sorts as times do. */
     static String position(Instant time) {
-        return Table.ordinal(Math.max(0, time.toEpochMilli()));
+        return Table.ordinal(Math.max(0, time.getEpochSecond())) + (1_000_000_000 + time.getNano());
     }
 
     /** The rows under the prefix, read in batches as they are consumed. */

@@ -2,6 +2,8 @@ package io.althing.catalog;
 
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Model;
+import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
@@ -10,6 +12,7 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +63,7 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
     public Found<VersionEntry> page(RegistryState state, Optional<String> after, int size) {
         var selection = new Selection<ModelVersion>(order, after, size);
         var entries = new VersionEntries(state);
-        candidates(state, version -> {
+        candidates(state, selection, version -> {
             if (matches(version)) {
                 selection.offer(position(version), () -> Optional.of(version)
                         .filter(row -> (tags.isEmpty() && stages.isEmpty()) || matches(entries.of(row))));
@@ -71,7 +74,7 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
     }
 
     /** May name a version twice. */
-    private void candidates(RegistryState state, Consumer<ModelVersion> each) {
+    private void candidates(RegistryState state, Selection<ModelVersion> selection, Consumer<ModelVersion> each) {
         String ofModel = model.map(one -> one + "/").orElse("");
         Consumer<VersionRef> named = ref -> state.get(Table.VERSIONS, ref.key()).ifPresent(each);
         if (madeOf.run().isPresent() && FeatureLevel.agreed(state) >= FeatureLevel.CATALOG) {
@@ -87,9 +90,26 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                         () -> Selection.rows(state, Table.MODELS, "", Optional.empty())
                                 .forEach(row -> declared(state, row.name(), named)));
             }
-        } else {
+        } else if (model.isPresent()) {
             Selection.rows(state, Table.VERSIONS, ofModel, Optional.empty()).forEach(each);
+        } else {
+            for (Model row : Selection.rows(state, Table.MODELS, "", Optional.empty())) {
+                if (mayContribute(state, row, selection)) {
+                    Selection.rows(state, Table.VERSIONS, row.name() + "/", Optional.empty()).forEach(each);
+                }
+            }
         }
+    }
+
+    /** The registry's time never goes back, so a model's versions were created between its creation and its last update. */
+    private boolean mayContribute(RegistryState state, Model row, Selection<ModelVersion> selection) {
+        if (order.by() == Order.By.NAME && !selection.wants(row.name() + " ", row.name() + " ~")) {
+            return false;
+        }
+        Instant last = state.get(Table.MODEL_DETAILS, row.name().value()).map(ModelDetails::updatedAt)
+                .orElse(Instant.MAX);
+        return created.meets(row.createdAt(), last) && (order.by() != Order.By.CREATED
+                || selection.wants(Selection.position(row.createdAt()), Selection.position(last) + "~"));
     }
 
     private static void declared(RegistryState state, ModelName model, Consumer<VersionRef> each) {
