@@ -90,13 +90,15 @@ final class HistoryResource implements Resource {
         return instant;
     }
 
+    /** A deleted or renamed model keeps its history under the name that it had. */
     private static Future<Read<Boolean>> known(Call call, ModelName model) {
-        return call.read(state -> state.get(Table.MODELS, model.value()).isPresent()).map(read -> {
-            if (!read.value()) {
-                throw Problems.missing("model '" + model + "'").asException();
-            }
-            return read;
-        });
+        return call.read(state -> state.get(Table.MODELS, model.value()).isPresent()
+                || state.get(Table.LATEST_ROLLOUTS, model.value()).isPresent()).map(read -> {
+                    if (!read.value()) {
+                        throw Problems.missing("model '" + model + "'").asException();
+                    }
+                    return read;
+                });
     }
 
     private static <T extends Record> Json items(Call call, List<T> records) {

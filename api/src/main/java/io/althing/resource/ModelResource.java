@@ -1,6 +1,7 @@
 package io.althing.resource;
 
 import io.althing.audit.json.Json;
+import io.althing.catalog.ModelEntry;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
 import io.althing.http.Answer;
@@ -12,7 +13,6 @@ import io.althing.http.Wire;
 import io.althing.registry.Command;
 import io.althing.registry.CommandScope;
 import io.althing.registry.Event;
-import io.althing.registry.Model;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.ServingTarget;
@@ -35,22 +35,21 @@ final class ModelResource implements Resource {
 
     @Override
     public void bind(Routes routes) {
-        routes.operation("listModels", call -> Pages.of(call, Table.MODELS, ""));
+        routes.operation("listModels", call -> Pages.completed(call, Table.MODELS, "",
+                state -> model -> ModelEntry.of(state, model), Entries::model));
         routes.operation("createModel", this::create);
-        routes.operation("getModel", call -> row(call.path("model", ModelName::new)).get(call));
+        routes.operation("getModel", call -> Entries.row(call.path("model", ModelName::new)).get(call));
         routes.operation("listServing", this::serving);
         routes.operation("rollbackModel", call -> takeBack(call, Command.RollbackModel.class));
         routes.operation("stopServing", call -> takeBack(call, Command.StopServing.class));
-    }
-
-    private static Row<Model> row(ModelName name) {
-        return Row.of("model", Table.MODELS, name.value(), Model::revision);
+        new CatalogEdits().bind(routes);
+        new CatalogSearches().bind(routes);
     }
 
     private Future<Answer> create(Call call) {
         var command = call.command(Command.CreateModel.class, Map.of(),
                 Map.of("description", Json.string(""), "owner", Json.string(call.actor().id())));
-        return call.propose(command).compose(receipt -> row(command.model()).after(call, receipt, 201));
+        return call.propose(command).compose(receipt -> Entries.row(command.model()).after(call, receipt, 201));
     }
 
     private Future<Answer> serving(Call call) {

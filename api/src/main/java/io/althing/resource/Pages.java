@@ -47,6 +47,15 @@ final class Pages {
             return new Wanted(call.query("pageToken", Wanted::key).filter(key -> !key.isEmpty()), size);
         }
 
+        /** @param given whether this list may have given out a token with that key */
+        static Wanted of(Call call, Predicate<String> given) {
+            Wanted wanted = of(call);
+            if (wanted.after().filter(given.negate()).isPresent()) {
+                throw notTheOneBefore();
+            }
+            return wanted;
+        }
+
         private static String key(String token) {
             try {
                 return new String(Base64.getUrlDecoder().decode(token), StandardCharsets.UTF_8);
@@ -117,12 +126,19 @@ final class Pages {
     /** Answers with a page of the rows that pass the filter, each as the function shows it. */
     static <T> Future<Answer> of(Call call, Table<T> table, String prefix,
             BiPredicate<RegistryState, T> filter, BiFunction<Wire, T, Json> show) {
-        Wanted wanted = Wanted.of(call);
-        if (wanted.after().filter(key -> !key.startsWith(prefix)).isPresent()) {
-            throw Wanted.notTheOneBefore();
-        }
+        Wanted wanted = Wanted.of(call, key -> key.startsWith(prefix));
         return call.list(state -> wanted.read(state, table, prefix, row -> filter.test(state, row)),
                 page -> items(page, call.wire(), show));
+    }
+
+    /** Answers with a page of rows under the prefix, each with what the state has about it besides. */
+    static <T, W> Future<Answer> completed(Call call, Table<T> table, String prefix,
+            Function<RegistryState, Function<T, W>> complete, BiFunction<Wire, W, Json> show) {
+        Wanted wanted = Wanted.of(call, key -> key.startsWith(prefix));
+        return call.list(state -> {
+            Page<T> rows = wanted.read(state, table, prefix, row -> true);
+            return new Page<>(rows.items().stream().map(complete.apply(state)).toList(), rows.next());
+        }, page -> items(page, call.wire(), show));
     }
 
     static <T> Json items(Page<T> page, Wire wire, BiFunction<Wire, T, Json> show) {

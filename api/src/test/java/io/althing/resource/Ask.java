@@ -39,6 +39,10 @@ public record Ask(URI base, HttpClient client, Conformance conformance, List<Str
         return with("Content-Type", "application/json").send("PUT", path, text(json));
     }
 
+    public Reply patch(String path, String json) {
+        return with("Content-Type", "application/json").send("PATCH", path, text(json));
+    }
+
     private static HttpRequest.BodyPublisher text(String json) {
         return HttpRequest.BodyPublishers.ofString(json, StandardCharsets.UTF_8);
     }

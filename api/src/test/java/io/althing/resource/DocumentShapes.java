@@ -60,12 +60,26 @@ final class DocumentShapes {
         region.getJsonObject("properties").put("agents",
                 new JsonObject().put("$ref", "#/components/schemas/RegionAgents"));
         all.put("RegionStatus", region);
+        JsonObject ofModel = records.object(Entries.OfModel.class, NONE, NONE);
+        JsonObject ofVersion = records.object(Entries.OfVersion.class, NONE, NONE);
         all.putAll(records.found());
+        all.computeIfPresent("Model", (name, row) -> beside(row, ofModel));
+        all.computeIfPresent("ModelVersion", (name, row) -> beside(row, ofVersion));
         return all;
+    }
+
+    /** The added fields are not required: nodes of earlier builds lack them. */
+    private static JsonObject beside(JsonObject row, JsonObject added) {
+        row.getJsonObject("properties").mergeIn(added.getJsonObject("properties"));
+        return row;
     }
 
     private static void requests(RecordSchemas records, SortedMap<String, JsonObject> all) {
         all.put("CreateModelRequest", records.object(Command.CreateModel.class, NONE, Set.of("description", "owner")));
+        all.put("EditModelRequest", records.object(CatalogEdits.ModelEdit.class, NONE, NONE));
+        all.put("EditVersionRequest", records.object(CatalogEdits.VersionEdit.class, NONE, NONE));
+        all.put("RenameRequest", records.object(CatalogEdits.ModelRenaming.class, NONE, NONE));
+        all.put("StageVersionRequest", records.object(CatalogEdits.Staging.class, NONE, NONE));
         all.put("PutTagRequest", records.object(Command.SetTag.class, Set.of("model", "key"), NONE));
         all.put("RegisterVersionRequest",
                 records.object(Command.RegisterVersion.class, Set.of("model"), Set.of("description", "lineage")));

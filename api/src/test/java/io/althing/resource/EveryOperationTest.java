@@ -60,12 +60,34 @@ class EveryOperationTest {
         changeMembership();
         giveAndTakeTokens();
         changeRegions(rollout);
+        tidyUp(rollout);
         List<String> all = region.conformance().contract().operations().stream().map(Operation::getOperationId).sorted()
                 .toList();
         assertThat(region.conformance().answered()).containsAll(all);
         assertThat(region.conformance().guarded()).containsAll(region.conformance().contract().operations().stream()
                 .filter(operation -> !operation.getHttpMethod().equals(HttpMethod.GET)).map(Operation::getOperationId)
                 .toList());
+    }
+
+    private void tidyUp(String rollout) {
+        ok(olga().post(MODEL + "/versions", body(Town.version(new VersionId("v4")), "model")), 201);
+        ok(olga().patch(MODEL, "{\"owner\": \"vision\"}"), 200);
+        ok(olga().patch(MODEL + "/versions/v4", "{\"tags\": {\"checked\": \"yes\"}}"), 200);
+        ok(olga().put(MODEL + "/versions/v4/stage", "{\"stage\": \"staged\"}"), 200);
+        ok(olga().post(MODEL + "/versions/v4/rename", "{\"to\": \"v5\"}"), 200);
+        List.of("/v1/search/models", "/v1/search/versions", MODEL + "/versions/v1/children")
+                .forEach(path -> ok(region.anyone().get(path), 200));
+        ok(olga().delete(MODEL + "/versions/v5"), 204);
+        Town.REGIONS.forEach(this::confirm);
+        ok(region.as(Town.ADMIN).post(MODEL + "/rename", "{\"to\": \"numerals\"}"), 200);
+        ok(olga().delete("/v1/models/numerals"), 204);
+
+        assertThat(ok(region.anyone().get(MODEL + "/history"), 200).json().getJsonArray("items")).isNotEmpty();
+        List.of("", "/timeline", "/postmortem")
+                .forEach(part -> ok(region.anyone().get("/v1/rollouts/" + rollout + part), 200));
+        List.of("/v1/regions/ap-south/view", "/v1/success-rates", "/v1/rollback-votes", "/metrics")
+                .forEach(path -> ok(region.anyone().get(path), 200));
+        assertThat(ok(region.anyone().get("/v1/regions"), 200).body()).doesNotContain("digits");
     }
 
     private void giveAndTakeTokens() {
