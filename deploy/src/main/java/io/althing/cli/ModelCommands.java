@@ -7,12 +7,15 @@ import io.althing.cli.options.TimeOption;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
+import io.althing.client.UserError;
 import io.althing.registry.ModelName;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -21,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "model", mixinStandardHelpOptions = true, description = "Create and look at models.")
+@Command(name = "model", mixinStandardHelpOptions = true, description = "Create, find, change and delete models.")
 final class ModelCommands {
     @Command(description = "Create a model.")
     int create(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
@@ -35,7 +38,7 @@ final class ModelCommands {
         ApiRequest call = ApiRequest.post("/v1/models", body).withKey(UUID.randomUUID().toString());
         ApiClient client = cluster.client("operator");
         try {
-            return cluster.print(client.need(call), Views::model);
+            return cluster.print(client.need(call), CatalogViews::model);
         } catch (ApiProblemException e) {
             if (!ifMissing || !e.problem().type().equals("already-exists")) {
                 throw e;
@@ -45,12 +48,69 @@ final class ModelCommands {
         Stream.of("owner", "description")
                 .filter(field -> !body.path(field).asText().isEmpty() && !body.get(field).equals(known.get(field)))
                 .forEach(field -> cluster.progress("warning: " + model + " exists, and keeps its " + field));
-        return cluster.print(known, Views::model);
+        return cluster.print(known, CatalogViews::model);
     }
 
-    @Command(description = "List the models.")
-    int list(@Mixin ClusterOptions cluster) {
-        return cluster.print(Listing.all(cluster.reader(), "/v1/models"), Views::models);
+    @Command(description = "List the models, or those that meet all the given conditions. --name also finds the names that MLflow's clients gave.")
+    int list(@Mixin ClusterOptions cluster, @Mixin SearchOptions.OfModels options) {
+        SearchOptions.Query query = options.query();
+        if (query.isEmpty()) {
+            return cluster.print(Listing.all(cluster.reader(), "/v1/models"), (json, out) -> CatalogViews.models(json,
+                    "no models yet; `althing model create NAME` makes one", out));
+        }
+        return cluster.print(query.found(cluster.reader(), "/v1/search/models"),
+                (json, out) -> CatalogViews.models(json, "no model matches", out));
+    }
+
+    @Command(description = "Change a model's description or owner.")
+    int edit(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
+            @Option(names = "--description", paramLabel = "TEXT", description = "what it is, for people; '' removes it") Optional<String> description,
+            @Option(names = "--owner", paramLabel = "OWNER", description = "who answers for it") Optional<String> owner) {
+        ObjectNode fields = JsonNodes.object();
+        description.ifPresent(text -> fields.put("description", text));
+        owner.ifPresent(text -> fields.put("owner", text));
+        if (fields.isEmpty() || owner.filter(String::isBlank).isPresent()) {
+            throw UserError.usage("give --description, or --owner with a person or a team");
+        }
+        return cluster.print(CatalogChanges.of(cluster, model).edit(fields), CatalogViews::model);
+    }
+
+    @Command(description = "Set tags of a model; its other tags stay. Policies may choose models by their tags.")
+    int tag(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE") Map<String, String> tags) {
+        return cluster.print(CatalogChanges.of(cluster, model).tag(tags), CatalogViews::model);
+    }
+
+    @Command(description = "Remove tags of a model.")
+    int untag(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY") List<String> keys) {
+        return cluster.print(CatalogChanges.of(cluster, model).untag(keys), CatalogViews::model);
+    }
+
+    @Command(description = "Rename a model that no region serves, with its versions, aliases and tags. Its rollouts stay under the former name. If it had any, this takes an admin.")
+    int rename(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
+            @Parameters(paramLabel = "NEW_NAME") ModelName to) {
+        return cluster.print(CatalogChanges.of(cluster, model).rename(to.value()),
+                (json, out) -> out.println("renamed " + model + " to " + to));
+    }
+
+    @Command(description = "Delete a model that no region serves, with its aliases and tags. This cannot be undone. Its rollouts and audit entries stay. If it had a rollout, this takes an admin.")
+    int delete(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
+            @Option(names = "--with-versions", description = "delete its versions, too; without this, a model that has versions stays") boolean withVersions,
+            @Option(names = "--reason", defaultValue = "", paramLabel = "TEXT", description = "why; kept in the audit log") String reason) {
+        CatalogChanges changes = CatalogChanges.of(cluster, model);
+        ObjectNode deletion = JsonNodes.object().put("model", model.value());
+        CatalogChanges.keys(changes.present().path("tags")).forEach(deletion.putArray("tags")::add);
+        changes.listed("/v1/models/" + model + "/versions").stream().map(version -> version.path("version"))
+                .forEach(deletion.putArray("versions")::add);
+        changes.listed("/v1/models/" + model + "/aliases").stream().map(alias -> alias.path("name"))
+                .forEach(deletion.putArray("aliases")::add);
+        if (!withVersions && !deletion.path("versions").isEmpty()) {
+            throw new UserError(ExitCode.REFUSED, "nothing was deleted. With " + model + " would go: "
+                    + CatalogChanges.belongings(deletion) + ". To delete all of that, add --with-versions");
+        }
+        changes.delete(reason);
+        return changes.printDeleted(cluster, deletion);
     }
 
     @Command(description = "Show a model, what each region serves of it, and its versions.")

@@ -75,7 +75,13 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
             warn.accept(version + " is quarantined (" + Views.text(found, "quarantine")
                     + "), so this rollout is refused without --reason");
         }
-        if (!found.path("ready").asBoolean(true)) {
+        if (CatalogViews.hasNoFiles(found)) {
+            warn.accept(version
+                    + " has no files in the registry, so this rollout is refused; register a version with its files");
+        } else if (CatalogViews.hasNoSignature(found)) {
+            warn.accept(version
+                    + " has no signature, so this rollout is refused; register a version with its inputs and outputs");
+        } else if (!found.path("ready").asBoolean(true)) {
             warn.accept(
                     version + " is not ready, so this rollout is refused until most regions hold its files. If their"
                             + " retention keeps only newer versions: althing alias set " + model + " NAME " + version

@@ -157,9 +157,10 @@ final class RolloutCommands {
             @Option(names = "--active", description = "only those still under way") boolean active) {
         String path = "/v1/rollouts?consistency=linearizable" + (active ? "&active=true" : "")
                 + model.map(m -> "&model=" + m).orElse("");
-        return cluster.print(
-                Listing.newestFirst(model.map(cluster::readerOf).orElseGet(cluster::reader), path, "requestedAt"),
-                Views::rollouts);
+        JsonNode rollouts = Listing.newestFirst(cluster.reader(), path, "requestedAt");
+        // a deleted model keeps its rollouts, so only an empty list may mean a mistyped name
+        model.filter(m -> rollouts.path("items").isEmpty()).ifPresent(cluster::readerOf);
+        return cluster.print(rollouts, Views::rollouts);
     }
 
     @Command(description = "Show a rollout's progress as it happens, until it ends or only its monitoring is left. Exit code 0 only if every region of the rollout serves the version now.")

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -43,11 +44,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "version", mixinStandardHelpOptions = true, description = "Register versions of a model.")
+@Command(name = "version", mixinStandardHelpOptions = true, description = "Register, find, change and delete versions of models.")
 final class VersionCommands {
     private static final String ONNX = "onnx";
     private static final List<String> JSON_FILES = List.of(ReferenceBlob.NAME, Examples.NAME);
     private static final Set<Integer> HOPELESS = Set.of(401, 404);
+    private static final String SEARCH = "/v1/search/versions";
     private static final int WAIT_SECONDS = 3600;
 
     /** What a registration says beside the file. */
@@ -196,7 +198,7 @@ final class VersionCommands {
         return cluster.print(waits
                 ? ReadyVersion.await(client, registered.json(), Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),
                         cluster::progress)
-                : registered.json(), Views::version);
+                : registered.json(), CatalogViews::version);
     }
 
     /** Sends the files to the region that took the registration: one that was lost meanwhile cannot pass them on. */
@@ -216,18 +218,104 @@ final class VersionCommands {
         }
     }
 
-    @Command(description = "List the versions of a model, the newest first.")
-    int list(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model) {
-        return cluster.print(
-                Listing.newestFirst(cluster.readerOf(model), "/v1/models/" + model + "/versions", "createdAt"),
-                Views::versions);
+    @Command(description = "List the versions of a model or of all models, or those that meet all the given conditions.")
+    int list(@Mixin ClusterOptions cluster,
+            @Parameters(paramLabel = "MODEL", arity = "0..1", description = "(default: all models)") Optional<ModelName> model,
+            @Mixin SearchOptions.OfVersions options) {
+        SearchOptions.Query query = options.query();
+        String none = query.isEmpty() ? CatalogViews.NO_VERSIONS : "no version matches";
+        if (model.isEmpty()) {
+            return cluster.print(query.found(cluster.reader(), SEARCH),
+                    (json, out) -> CatalogViews.versionsOfModels(json, none, out));
+        }
+        ApiClient client = cluster.readerOf(model.get());
+        return cluster.print(query.isEmpty()
+                ? Listing.newestFirst(client, "/v1/models/" + model.get() + "/versions", "createdAt")
+                : query.one("model", model.map(ModelName::value), ModelName::new).found(client, SEARCH),
+                (json, out) -> CatalogViews.versions(json, none, out));
     }
 
-    @Command(description = "Show a version: its files, inputs and outputs, metrics, and where it comes from.")
+    @Command(description = "Show a version: its stages, tags, files, inputs and outputs, metrics, what it is made of and what is made from it.")
     int show(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version) {
-        return cluster.print(cluster.reader().need(ApiRequest.get("/v1/models/" + model + "/versions/" + version)),
-                Views::wholeVersion);
+        ApiClient client = cluster.reader();
+        String path = "/v1/models/" + model + "/versions/" + version;
+        JsonNode found = client.need(ApiRequest.get(path)).json();
+        // nodes of earlier builds know neither stages nor children
+        if (found instanceof ObjectNode whole && whole.has("stage")) {
+            Listing.first(client, path + "/children", Integer.MAX_VALUE).path("items").valueStream()
+                    .map(child -> child.path("version")).forEach(whole.putArray("children")::add);
+        }
+        return cluster.print(found, CatalogViews::wholeVersion);
+    }
+
+    @Command(description = "Change a version's description. Its files, inputs, outputs, metrics and lineage never change.")
+    int edit(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
+            @Parameters(paramLabel = "VERSION") VersionId version,
+            @Option(names = "--description", required = true, paramLabel = "TEXT", description = "what it is, for people; '' removes it") String description) {
+        return cluster.print(
+                CatalogChanges.of(cluster, model, version).edit(JsonNodes.object().put("description", description)),
+                CatalogViews::edited);
+    }
+
+    @Command(description = "Set tags of a version; its other tags stay.")
+    int tag(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
+            @Parameters(index = "1", paramLabel = "VERSION") VersionId version,
+            @Parameters(index = "2..*", arity = "1..*", paramLabel = "KEY=VALUE") Map<String, String> tags) {
+        return cluster.print(CatalogChanges.of(cluster, model, version).tag(tags), CatalogViews::edited);
+    }
+
+    @Command(description = "Remove tags of a version.")
+    int untag(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
+            @Parameters(index = "1", paramLabel = "VERSION") VersionId version,
+            @Parameters(index = "2..*", arity = "1..*", paramLabel = "KEY") List<String> keys) {
+        return cluster.print(CatalogChanges.of(cluster, model, version).untag(keys), CatalogViews::edited);
+    }
+
+    @Command(description = "Mark a version as staged, or take that back. This serves nothing and stops nothing: the other stages follow from rollouts.")
+    int stage(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
+            @Parameters(paramLabel = "VERSION") VersionId version,
+            @Parameters(paramLabel = "STAGE", arity = "0..1", defaultValue = "staged", description = "staged (default) or training") String stage) {
+        String word = stage.toLowerCase(Locale.ROOT);
+        if (!List.of("staged", "training").contains(word)) {
+            throw UserError.usage("'" + stage + "' cannot be set; give staged or training. The other stages follow from"
+                    + " what regions serve: althing rollout start " + model + " " + version);
+        }
+        return cluster.print(CatalogChanges.of(cluster, model, version).stage(word), CatalogViews::edited);
+    }
+
+    @Command(description = "Rename a version that no region serves or may return to. Its aliases follow.")
+    int rename(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
+            @Parameters(paramLabel = "VERSION") VersionId version, @Parameters(paramLabel = "NEW_NAME") VersionId to) {
+        CatalogChanges changes = CatalogChanges.of(cluster, model, version);
+        List<String> children = changes.children();
+        JsonNode renamed = changes.rename(to.value());
+        warnOfOrphans(cluster, version, children);
+        return cluster.print(renamed,
+                (json, out) -> out.println("renamed " + model + " " + version + " to " + to));
+    }
+
+    @Command(description = "Delete a version that no region serves or may return to, with its aliases and tags. This cannot be undone. Its rollouts and audit entries stay.")
+    int delete(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
+            @Parameters(paramLabel = "VERSION") VersionId version,
+            @Option(names = "--reason", defaultValue = "", paramLabel = "TEXT", description = "why; kept in the audit log") String reason) {
+        CatalogChanges changes = CatalogChanges.of(cluster, model, version);
+        ObjectNode deletion = JsonNodes.object().put("model", model.value()).put("version", version.value());
+        CatalogChanges.keys(changes.present().path("tags")).forEach(deletion.putArray("tags")::add);
+        changes.listed("/v1/models/" + model + "/aliases").stream()
+                .filter(alias -> Views.text(alias, "version").equals(version.value())).map(alias -> alias.path("name"))
+                .forEach(deletion.putArray("aliases")::add);
+        List<String> children = changes.children();
+        changes.delete(reason);
+        warnOfOrphans(cluster, version, children);
+        return changes.printDeleted(cluster, deletion);
+    }
+
+    private static void warnOfOrphans(ClusterOptions cluster, VersionId parent, List<String> children) {
+        if (!children.isEmpty()) {
+            cluster.progress("warning: the lineage of " + CatalogViews.some(children) + " still names " + parent
+                    + " as the parent; `althing version list --parent " + parent + "` finds such versions");
+        }
     }
 
     @Command(name = "lift-quarantine", description = "Let a version that failed be rolled out again, and be returned to by rollbacks.")
@@ -236,7 +324,7 @@ final class VersionCommands {
             @Option(names = "--reason", required = true, description = "why; kept in the audit log") String reason) {
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions/" + version + "/lift-quarantine",
                 JsonNodes.object().put("reason", reason)).withKey(UUID.randomUUID().toString());
-        return cluster.print(cluster.client("operator").need(call), Views::version);
+        return cluster.print(cluster.client("operator").need(call), CatalogViews::version);
     }
 
     /** As Python writes it: parameters may be NaN, and a field that is null is left out. */

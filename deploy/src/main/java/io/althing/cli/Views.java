@@ -40,68 +40,15 @@ final class Views {
         return text.isEmpty() ? other : text;
     }
 
-    static void models(JsonNode json, PrintWriter out) {
-        TextTable table = new TextTable("MODEL", "OWNER", "DESCRIPTION");
-        json.path("items").forEach(m -> table.row(text(m, "name"), text(m, "owner"), text(m, "description")));
-        table.print(out, "no models yet; `althing model create NAME` makes one");
-    }
-
-    static void model(JsonNode model, PrintWriter out) {
-        String description = text(model, "description");
-        out.println(text(model, "name") + ", owner " + text(model, "owner")
-                + (description.isEmpty() ? "" : ": " + description));
-    }
-
     /** A model with its targets and versions. */
     static void wholeModel(JsonNode whole, PrintWriter out) {
-        model(whole.path("model"), out);
+        CatalogViews.model(whole.path("model"), out);
         TextTable table = new TextTable("REGION", "STABLE", "CANARY", "WEIGHT", "CONFIRMED");
         whole.path("serving").forEach(s -> table.row(text(s, "region"), orDash(text(s, "stable")),
                 orDash(text(s.path("canary"), "version")),
                 share(s.path("canary")), actual(s)));
         table.print(out, "no region serves it");
-        versions(JsonNodes.object().set("items", whole.path("versions")), out);
-    }
-
-    static void wholeVersion(JsonNode version, PrintWriter out) {
-        version(version, out);
-        TextTable table = new TextTable("FILE", "FORMAT", "BYTES", "SHA-256");
-        version.path("artifacts").forEach(
-                a -> table.row(text(a, "name"), text(a, "format"), text(a, "size"), text(a, "digest")));
-        table.print(out, "no files");
-        tensors("input", version.path("ioSchema").path("inputs"), out);
-        tensors("output", version.path("ioSchema").path("outputs"), out);
-        version.path("metrics").properties()
-                .forEach(m -> out.println("metric " + m.getKey() + ": " + m.getValue().asText()));
-        version.path("lineage").path("parameters").properties()
-                .forEach(p -> out.println("parameter " + p.getKey() + ": " + p.getValue().asText()));
-        version.path("lineage").properties().stream().filter(l -> !l.getValue().asText().isEmpty())
-                .forEach(l -> out.println(l.getKey() + ": " + l.getValue().asText()));
-    }
-
-    private static void tensors(String kind, JsonNode tensors, PrintWriter out) {
-        tensors.forEach(t -> out.println(kind + " " + text(t, "name") + ": " + text(t, "datatype") + " "
-                + t.path("shape")));
-    }
-
-    static void versions(JsonNode json, PrintWriter out) {
-        TextTable table = new TextTable("VERSION", "STATE", "VERIFIED IN", "ARTIFACT", "METRICS", "DESCRIPTION");
-        json.path("items").forEach(v -> table.row(text(v, "version"), versionState(v), join(v.path("verifiedIn")),
-                shortDigest(text(v.path("artifacts").path(0), "digest")), fields(v.path("metrics")),
-                text(v, "description")));
-        table.print(out, "no versions yet; `althing version register MODEL VERSION FILE` registers one");
-    }
-
-    static void version(JsonNode version, PrintWriter out) {
-        out.println(text(version, "model") + " " + text(version, "version") + " is " + versionState(version)
-                + "; verified in " + orNone(join(version.path("verifiedIn"))));
-    }
-
-    private static String versionState(JsonNode version) {
-        if (version.hasNonNull("quarantine")) {
-            return "quarantined (" + text(version, "quarantine") + ")";
-        }
-        return version.path("ready").asBoolean() ? "ready" : "pending";
+        CatalogViews.versions(JsonNodes.object().set("items", whole.path("versions")), CatalogViews.NO_VERSIONS, out);
     }
 
     static void rollouts(JsonNode json, PrintWriter out) {
@@ -250,13 +197,8 @@ final class Views {
         return text.isEmpty() ? "no region yet" : text;
     }
 
-    private static String shortDigest(String digest) {
+    static String shortDigest(String digest) {
         return digest.length() > SHOWN_DIGITS ? digest.substring(0, SHOWN_DIGITS) + "…" : digest;
-    }
-
-    private static String fields(JsonNode object) {
-        return object.properties().stream().map(e -> e.getKey() + "=" + e.getValue().asText())
-                .collect(Collectors.joining(" "));
     }
 
     /** What follows a rollout's name to tell its state. */

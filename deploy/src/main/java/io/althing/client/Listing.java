@@ -12,19 +12,33 @@ import java.util.Optional;
 /** Lists of the API, which come in pages, as a whole. */
 public final class Listing {
     private static final String NEXT = "nextPageToken";
+    private static final int PAGE = 1000;
     private static final String EPOCH = Instant.EPOCH.toString();
 
     private Listing() {}
 
     /** Every item of the list at the path, as one answer with {@code items}. */
     public static ObjectNode all(ApiClient client, String path) {
+        return from(client, path, path, Integer.MAX_VALUE);
+    }
+
+    /** Like {@link #all}, with at most so many items, and in as few pages as possible. */
+    public static ObjectNode first(ApiClient client, String path, int most) {
+        return from(client, path, sized(path, Math.min(most, PAGE)), most);
+    }
+
+    private static String sized(String path, int size) {
+        return path + (path.contains("?") ? "&" : "?") + "pageSize=" + size;
+    }
+
+    private static ObjectNode from(ApiClient client, String path, String firstPage, int most) {
         ObjectNode whole = JsonNodes.object();
         ArrayNode items = whole.putArray("items");
-        String more = path + (path.contains("?") ? "&" : "?") + "pageSize=1000&pageToken=";
-        Optional<String> next = Optional.of(path);
-        while (next.isPresent()) {
+        String more = sized(path, PAGE) + "&pageToken=";
+        Optional<String> next = Optional.of(firstPage);
+        while (next.isPresent() && items.size() < most) {
             JsonNode page = client.need(ApiRequest.get(next.get())).json();
-            page.path("items").forEach(items::add);
+            page.path("items").valueStream().limit(most - items.size()).forEach(items::add);
             next = Optional.ofNullable(page.get(NEXT)).map(token -> more + token.asText());
         }
         return whole;
