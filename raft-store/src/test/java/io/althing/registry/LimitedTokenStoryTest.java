@@ -182,6 +182,8 @@ class LimitedTokenStoryTest {
         town.does(Town.OPERATOR, new Command.SetTag(Town.DIGITS, "tier", "gold"));
         assertThat(town.refused(EMIL, new Command.DeleteTag(Town.DIGITS, "tier")).detail())
                 .contains("by the tag tier ap-south chooses");
+        assertThat(town.refused(EMIL, new CatalogCommand.EditModel(Town.DIGITS, Optional.empty(), Optional.empty(),
+                List.of(), List.of("team", "tier"))).detail()).contains("by the tag tier ap-south chooses");
         town.does(EMIL, new Command.SetTag(Town.DIGITS, "team", "vision"));
     }
 

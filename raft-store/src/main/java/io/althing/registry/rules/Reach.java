@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.GlobalPolicy;
@@ -12,6 +13,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TagText;
 import io.althing.registry.VersionId;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,11 @@ record Reach(List<Region> regions, String why) {
                     "; every region could serve " + c.version() + " again"));
             case Command.SetTag c -> tagged(state, c.key());
             case Command.DeleteTag c -> tagged(state, c.key());
+            case CatalogCommand.EditModel c -> Stream.concat(c.tags().stream().map(TagText::key), c.untag().stream())
+                    .flatMap(key -> tagged(state, key).stream()).filter(reach -> !reach.regions().isEmpty())
+                    .reduce((one, other) -> new Reach(
+                            Stream.concat(one.regions().stream(), other.regions().stream()).distinct().toList(),
+                            one.why() + other.why()));
             case Command.RequestRollout c -> approved(state, c) ? Optional.empty() : ended(state, c.model());
             case Command.ApproveRollout c when c.meaning() == Command.ApprovalMeaning.APPROVE -> state
                     .get(Table.ROLLOUTS, c.rollout().value()).flatMap(rollout -> ended(state, rollout.model()));
