@@ -15,6 +15,8 @@ import java.util.Map;
 public record Answer(int status, String mediaType, Buffer body, Map<String, String> headers) {
     /** The {@code Cache-Control} of an answer that may change while its entity tag does not: nobody keeps it, and it is sent whole each time. */
     public static final String NOT_KEPT = "no-store";
+    /** No cache keeps such an answer either, but a program that asks by its entity tag gets 304. */
+    public static final String ONLY_WHEN_ASKED = "no-cache, no-store";
 
     public Answer {
         headers = Map.copyOf(headers);

@@ -4,6 +4,7 @@ import io.althing.audit.json.Json;
 import io.althing.catalog.ModelEntry;
 import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntry;
+import io.althing.http.Answer;
 import io.althing.http.Wire;
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.ModelName;
@@ -30,12 +31,13 @@ final class Entries {
 
     static Row<ModelEntry> row(ModelName model) {
         return new Row<>("model '" + model + "'", state -> ModelEntry.find(state, model), Entries::model,
-                ModelEntry::revision);
+                ModelEntry::revision, Optional.of(Answer.ONLY_WHEN_ASKED));
     }
 
     static Row<VersionEntry> row(ModelName model, VersionId version) {
         return new Row<>("version '" + Table.key(model, version) + "'",
-                state -> VersionEntry.find(state, model, version), Entries::version, VersionEntry::revision);
+                state -> VersionEntry.find(state, model, version), Entries::version, VersionEntry::revision,
+                Optional.of(Answer.ONLY_WHEN_ASKED));
     }
 
     static Json model(Wire wire, ModelEntry entry) {

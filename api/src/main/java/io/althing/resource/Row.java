@@ -21,19 +21,19 @@ import java.util.function.ToLongFunction;
  *
  * @param noun what it is called when it is missing
  * @param show the row as JSON
- * @param alone whether nothing but the row is shown, so that its revision tells whether the answer has changed
+ * @param caching the answer's {@code Cache-Control}; empty if nothing but the row is shown, so that its revision tells whether it has changed
  */
 record Row<T>(String noun, Function<RegistryState, Optional<T>> find, BiFunction<Wire, T, Json> show,
-        ToLongFunction<T> revision, boolean alone) {
+        ToLongFunction<T> revision, Optional<String> caching) {
     /** A row shown together with others, or with what changes by itself. */
     Row(String noun, Function<RegistryState, Optional<T>> find, BiFunction<Wire, T, Json> show,
             ToLongFunction<T> revision) {
-        this(noun, find, show, revision, false);
+        this(noun, find, show, revision, Optional.of(Answer.NOT_KEPT));
     }
 
     /** A row shown as its record. */
     static <T extends Record> Row<T> of(String noun, Table<T> table, String key, ToLongFunction<T> revision) {
-        return new Row<>(noun + " '" + key + "'", state -> state.get(table, key), Wire::json, revision, true);
+        return new Row<>(noun + " '" + key + "'", state -> state.get(table, key), Wire::json, revision, Optional.empty());
     }
 
     /** The row as it is. */
@@ -66,6 +66,6 @@ record Row<T>(String noun, Function<RegistryState, Optional<T>> find, BiFunction
 
     private Answer shown(Call call, T row) {
         Answer answer = Answer.ok(show.apply(call.wire(), row)).revision(revision.applyAsLong(row));
-        return alone ? answer : answer.with("Cache-Control", Answer.NOT_KEPT);
+        return caching.map(rule -> answer.with("Cache-Control", rule)).orElse(answer);
     }
 }

@@ -62,11 +62,13 @@ class CatalogTest {
 
     @Test
     void a_tag_with_a_key_of_mlflow_is_read_found_and_deleted_and_no_cache_hides_it() {
-        Ask cache = olga.with("If-None-Match", olga.get(MODEL).etag());
+        Ask byRevision = olga.with("If-None-Match", olga.get(MODEL).etag());
         olga.patch(MODEL, "{\"tags\": {\"team/a: b\": \"x,y\"}}");
         String tag = MODEL + "/tags/team%2Fa%3A%20b";
 
-        assertThat(cache.get(MODEL).json().getJsonObject("tags").getString("team/a: b")).isEqualTo("x,y");
+        assertThat(olga.get(MODEL).json().getJsonObject("tags").getString("team/a: b")).isEqualTo("x,y");
+        assertThat(olga.get(MODEL).header("Cache-Control").orElseThrow()).contains("no-store");
+        assertThat(byRevision.get(MODEL).status()).isEqualTo(304);
         assertThat(olga.get(tag).json().getString("value")).isEqualTo("x,y");
         assertThat(found("/v1/search/models?tag=team/a:+b=x%5C,y&owner=olga&name=GIT", "name"))
                 .containsExactly("digits");
