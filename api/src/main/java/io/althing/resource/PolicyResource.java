@@ -18,6 +18,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Policy files as proposed, and the policy sets they were agreed in. */
 final class PolicyResource implements Resource {
@@ -49,7 +50,7 @@ final class PolicyResource implements Resource {
     private static Row<PolicySet> policySet(long number) {
         return new Row<>("policy set " + number, state -> state.get(Table.POLICY_SETS, Table.ordinal(number)),
                 Wire::json,
-                PolicySet::revision, true);
+                PolicySet::revision, Optional.empty());
     }
 
     private static long number(Call call) {

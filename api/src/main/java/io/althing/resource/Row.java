@@ -33,7 +33,8 @@ record Row<T>(String noun, Function<RegistryState, Optional<T>> find, BiFunction
 
     /** A row shown as its record. */
     static <T extends Record> Row<T> of(String noun, Table<T> table, String key, ToLongFunction<T> revision) {
-        return new Row<>(noun + " '" + key + "'", state -> state.get(table, key), Wire::json, revision, Optional.empty());
+        return new Row<>(noun + " '" + key + "'", state -> state.get(table, key), Wire::json, revision,
+                Optional.empty());
     }
 
     /** The row as it is. */
