@@ -50,9 +50,9 @@ final class Gate {
             return;
         }
         String path = request.path() == null ? "" : decodable(context::normalizedPath);
-        if (path.equals("/") || path.equals("/console") || path.startsWith("/console/")) {
+        if (path.equals("/") || path.equals("/console") || path.startsWith("/console/") || MlflowErrors.covers(path)) {
             decodable(context::queryParams);
-            // pages for people are not described in the document for programs
+            // the document describes neither pages for people nor MLflow's API
             context.next();
             return;
         }

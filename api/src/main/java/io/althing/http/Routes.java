@@ -279,7 +279,12 @@ public final class Routes {
             default -> {
             }
         }
-        end(context, Problem.MEDIA_TYPE, Buffer.buffer(problem.toBytes()));
+        if (MlflowErrors.covers(String.valueOf(context.request().path()))) {
+            response.setStatusCode(MlflowErrors.status(problem));
+            end(context, "application/json", Buffer.buffer(MlflowErrors.body(problem)));
+        } else {
+            end(context, Problem.MEDIA_TYPE, Buffer.buffer(problem.toBytes()));
+        }
     }
 
     /** Logs a denial; {@link #send(RoutingContext, Problem)} does so by itself. */
