@@ -1,8 +1,7 @@
 package io.althing.artifacts;
 
-import io.althing.audit.json.CanonicalJson;
-import io.althing.audit.json.Json;
 import io.althing.registry.ModelName;
+import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
@@ -12,7 +11,6 @@ import io.althing.store.RegistryStore;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -24,35 +22,41 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that this node holds the artifacts of every registered version, and the recorded requests that policies name, fetching what it lacks from the other regions, and then
- * says so in the registry, so that a version becomes ready. Looks through all versions at the start, and again when a rollout, an alias or a
- * policy may need one whose files were deleted; works off every registration as it is applied.
+ * Fetches what this node lacks from the other regions: the artifacts of versions, stored files, and the recorded requests that policies name.
+ * Then it confirms a version in the registry, so that it becomes ready. It follows the audit log, and looks through everything only at the start,
+ * after a snapshot, a change of policies or the loss of a file, and now and then.
  *
  * <p>A source that lacks an artifact is asked again after pauses that double up to {@link Plan#longest},
  * or at once when an artifact arrives here. Confirming twice is harmless: the request's id is derived from the version and its revision.
  */
 public final class ArtifactReplicator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactReplicator.class);
-    private static final String REGISTERED = "version-registered";
-    private static final String FORGOTTEN = "artifacts-forgotten";
+
     private static final int AT_ONCE = 256;
     /** Changes after which a region may need a version that it had forgotten. */
-    private static final Set<Table<?>> NEEDS = Set.of(Table.ROLLOUTS, Table.TARGETS, Table.ALIASES,
-            Table.POLICY_STATE);
+    private static final Set<Table<?>> NEEDS = Set.of(Table.ROLLOUTS, Table.TARGETS, Table.POLICY_STATE);
+    private static final Set<Table<?>> MENTIONED = Set.of(Table.VERSIONS, Table.ALIASES, Table.FILES);
+    /** So many versions and files are tried until they come. Further ones get one try at each look through everything. */
+    private static final int PERSISTING = 2000;
     /** Looking through all versions takes at most one part in so many of the time. */
     private static final int REST = 20;
+    /** The same while nothing calls for it. */
+    private static final int IDLE_REST = 500;
     private static final Duration CONNECTING = Duration.ofSeconds(5);
     private static final Duration FOREVER = Duration.ofDays(36_500);
 
     private final RegistryStore registry;
-    private final Json region;
+    private final Region region;
     private final Confirmation confirmation;
     private final Wake wake = new Wake();
+    private final Wake rounds = new Wake();
     private final Wake arrivals = new Wake();
     private final RegistryStore.Registration registration;
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
@@ -61,11 +65,14 @@ public final class ArtifactReplicator implements AutoCloseable {
     private final Queue<Span> unread = new ConcurrentLinkedQueue<>();
     /** Whether all versions are to be looked through. */
     private final AtomicBoolean all = new AtomicBoolean(true);
+    /** Whether rollouts may need other versions than before. */
+    private final AtomicBoolean moved = new AtomicBoolean();
     /** Whether a policy may name recorded requests that none named before. */
     private final AtomicBoolean proposed = new AtomicBoolean();
     private final Semaphore turns = new Semaphore(8);
     /** For the first try of a version that the log has just told of, so that it does not wait behind old ones. */
     private final Semaphore firstTurns = new Semaphore(8);
+    private final Semaphore singleTries = new Semaphore(8);
     private long told;
 
     /**
@@ -91,32 +98,59 @@ public final class ArtifactReplicator implements AutoCloseable {
     /** Begins at once. */
     public ArtifactReplicator(RegistryStore registry, ArtifactStore store, Confirmation.Reporter reporter, Plan plan) {
         this.registry = registry;
-        this.region = Json.string(reporter.region().value());
+        this.region = reporter.region();
         this.plan = plan;
         HttpClient client = plan.sources().client(CONNECTING);
         this.confirmation = new Confirmation(registry, store, reporter,
                 new ArtifactSources(client, plan.sources(), plan.timeout()));
         store.onStored(digest -> arrivals.signal());
+        store.onWanted(digest -> see("wanted " + digest, () -> {
+            confirmation.fetch(digest, () -> {});
+            return true;
+        }));
         this.told = registry.audit().size();
         this.registration = registry.onApplied(this::applied);
         start("artifact-watch", this::watch);
-        start("artifact-patrol", this::patrol);
+
         // reading files never parks a virtual thread, and on one processor no other would run: no webhook, no cosigning
+        start(Thread.ofPlatform().daemon().name("artifact-patrol"), () -> patrol(store));
         start(Thread.ofPlatform().daemon().name("artifact-scrub"),
                 () -> scrub(new Scrub(store, InstantSource.system(), this::lookAgain)));
     }
 
     /** Nobody tells of a file that is deleted. */
-    private void patrol() throws InterruptedException {
+    private void patrol(ArtifactStore store) throws InterruptedException {
+        Set<Sha256> before = Set.of();
+        long due = System.nanoTime();
+        Duration pause = plan.shortest();
         while (true) {
-            Thread.sleep(plan.longest());
-            lookAgain();
+            long seen = rounds.now();
+            try {
+                Set<Sha256> held = store.held();
+                if (all.getAndSet(false) || !held.containsAll(before) || System.nanoTime() - due >= 0) {
+                    long took = lookThroughAll();
+                    due = System.nanoTime() + (took < plan.shortest().toNanos() ? 0 : IDLE_REST * took);
+                    Thread.sleep(Duration.ofNanos(Math.max(plan.shortest().toNanos(), REST * took)));
+                }
+                before = held;
+                pause = plan.shortest();
+                rounds.await(seen, plan.longest());
+            } catch (IOException | RuntimeException | Error e) {
+                pause = pauseAfter(e, pause);
+            }
         }
+    }
+
+    private Duration pauseAfter(Throwable failure, Duration pause) throws InterruptedException {
+        LOG.warn("cannot tell which artifacts this node lacks, trying again in {}: {}", pause, failure.toString());
+        lookAgain();
+        Thread.sleep(pause);
+        return longer(pause);
     }
 
     private void lookAgain() {
         all.set(true);
-        wake.signal();
+        rounds.signal();
     }
 
     private void scrub(Scrub scrub) throws InterruptedException {
@@ -133,18 +167,22 @@ public final class ArtifactReplicator implements AutoCloseable {
     private void applied(RegistryStore.AppliedNotice notice) {
         boolean installed = notice.changed().containsAll(Table.all());
         boolean needs = !Collections.disjoint(notice.changed(), NEEDS);
+        boolean mentioned = !Collections.disjoint(notice.changed(), MENTIONED);
         if (needs) {
-            all.set(true);
+            moved.set(true);
+        }
+        if (notice.changed().contains(Table.POLICY_STATE)) {
+            lookAgain();
         }
         // a snapshot brings more entries than are worth reading, and some may lie in another node's cold store
-        if (notice.changed().contains(Table.VERSIONS) && !installed) {
+        if (mentioned && !installed) {
             unread.add(new Span(told, notice.auditSize()));
         }
         boolean policy = notice.changed().contains(Table.REGION_POLICIES);
         if (policy) {
             proposed.set(true);
         }
-        if (needs || policy || notice.changed().contains(Table.VERSIONS)) {
+        if (needs || policy || mentioned) {
             wake.signal();
         }
         told = notice.auditSize();
@@ -159,42 +197,94 @@ public final class ArtifactReplicator implements AutoCloseable {
                 for (Span span = unread.poll(); span != null; span = unread.poll()) {
                     scan(span);
                 }
-                boolean everything = System.nanoTime() - rested >= 0 && all.getAndSet(false);
-                if (proposed.getAndSet(false) || everything) {
+                boolean serving = System.nanoTime() - rested >= 0 && moved.getAndSet(false);
+                if (proposed.getAndSet(false) || serving) {
                     read(state -> Datasets.named(state).toList()).forEach(this::see);
                 }
-                if (everything) {
-                    rested = lookThroughAll();
+                if (serving) {
+                    long began = System.nanoTime();
+                    read(state -> confirmation.unfinished(state, KeptVersions.inService(state)).toList())
+                            .forEach(key -> see(job(key), true));
+                    rested = System.nanoTime()
+                            + Math.max(plan.shortest().toNanos(), REST * (System.nanoTime() - began));
                 }
                 pause = plan.shortest();
-                wake.await(seen, all.get() ? Duration.ofNanos(rested - System.nanoTime()) : FOREVER);
-            } catch (IOException | RuntimeException | Error e) {
-                LOG.warn("cannot tell which artifacts this node lacks, trying again in {}: {}", pause, e.toString());
-                all.set(true);
-                Thread.sleep(pause);
-                pause = longer(pause);
+                wake.await(seen, moved.get() ? Duration.ofNanos(rested - System.nanoTime()) : FOREVER);
+            } catch (RuntimeException | Error e) {
+                pause = pauseAfter(e, pause);
             }
         }
     }
 
-    /** Gives the time from which on it may be done again. */
-    private long lookThroughAll() throws IOException {
-        long began = System.nanoTime();
-        confirmation.unfinished().forEach(key -> see(key, () -> inTurn(key)));
-        long ended = System.nanoTime();
-        return ended + Math.max(plan.shortest().toNanos(), REST * (ended - began));
+    /** Gives the nanoseconds spent on reading. */
+    private long lookThroughAll() throws InterruptedException {
+        read(state -> Datasets.named(state).toList()).forEach(this::see);
+        return lookThrough(Table.VERSIONS, (state, versions) -> confirmation.unfinished(state, versions).map(this::job))
+                + lookThrough(Table.FILES, (state, files) -> files.filter(file -> !confirmation.holds(file.digest()))
+                        .map(file -> job(file.path(), file.digest())));
+    }
+
+    private <T> long lookThrough(Table<T> table, BiFunction<RegistryState, Stream<T>, Stream<Job>> jobs)
+            throws InterruptedException {
+        long took = 0;
+        Optional<String> last = Optional.empty();
+        do {
+            long began = System.nanoTime();
+            Optional<String> after = last;
+            var rows = read(state -> state.range(table, "", after, PERSISTING));
+            List<Job> found = read(state -> jobs.apply(state, rows.stream().map(RegistryState.Row::value)).toList());
+            last = rows.size() < PERSISTING ? Optional.empty() : Optional.of(rows.getLast().key());
+            took += System.nanoTime() - began;
+            for (Job job : found) {
+                if (underWay.size() < PERSISTING) {
+                    see(job, false);
+                } else if (!underWay.contains(job.name())) {
+                    tryOnce(job);
+                }
+            }
+        } while (last.isPresent());
+        return took;
+    }
+
+    private void tryOnce(Job job) throws InterruptedException {
+        all.set(true);
+        singleTries.acquire();
+        start("artifact-" + job.name(), () -> {
+            try {
+                job.fetch().make(() -> {});
+            } catch (IOException | RuntimeException e) {
+                LOG.warn("the artifacts of {} could not be fetched or confirmed: {}", job.name(), e.toString());
+            } finally {
+                singleTries.release();
+            }
+        });
+    }
+
+    private record Job(String name, Fetch fetch) {}
+
+    /** An {@link Attempt} that says when it only waits. */
+    private interface Fetch {
+        boolean make(Runnable idle) throws IOException, InterruptedException;
+    }
+
+    private Job job(Key key) {
+        return new Job(Table.key(key.model(), key.version()), idle -> confirmation.attempt(key, plan.timeout(), idle));
+    }
+
+    private Job job(String path, Sha256 digest) {
+        return new Job(path + " " + digest, idle -> confirmation.fetch(path, digest, idle));
     }
 
     /**
      * An empty node lacks everything: a few at a time arrive sooner than all at once, which might take too long for each.
      * A version that only waits for a silent node gives its turn away.
      */
-    private boolean inTurn(Key key) throws IOException, InterruptedException {
+    private boolean inTurn(Job job) throws IOException, InterruptedException {
         turns.acquire();
-        return withTurnOf(turns, key);
+        return withTurnOf(turns, job);
     }
 
-    private boolean withTurnOf(Semaphore taken, Key key) throws IOException, InterruptedException {
+    private static boolean withTurnOf(Semaphore taken, Job job) throws IOException, InterruptedException {
         var held = new AtomicBoolean(true);
         Runnable giveAway = () -> {
             if (held.getAndSet(false)) {
@@ -202,7 +292,7 @@ public final class ArtifactReplicator implements AutoCloseable {
             }
         };
         try {
-            return confirmation.attempt(key, plan.timeout(), giveAway);
+            return job.fetch().make(giveAway);
         } finally {
             giveAway.run();
         }
@@ -219,46 +309,32 @@ public final class ArtifactReplicator implements AutoCloseable {
             if (entries.isEmpty()) {
                 return;
             }
-            entries.stream().filter(ArtifactReplicator::mentionsVersion).forEach(this::seeVersionsOf);
+            entries.stream().flatMap(entry -> Mention.in(entry, region)).flatMap(this::jobs)
+                    .forEach(job -> see(job, true));
             next += entries.size();
         }
     }
 
-    private static boolean mentionsVersion(byte[] entry) {
-        String text = new String(entry, StandardCharsets.ISO_8859_1);
-        return text.contains(REGISTERED) || text.contains(FORGOTTEN);
-    }
-
-    private void seeVersionsOf(byte[] entry) {
-        if (CanonicalJson.parse(entry) instanceof Json.JObject object
-                && object.fields().get("events") instanceof Json.JArray events) {
-            events.items().forEach(event -> key(event).ifPresent(this::see));
-        }
-    }
-
-    /** A node reports a loss for its whole region. Until another one that has the files corrects that, nothing guards its copy. */
-    private boolean concerns(Json.JObject event) {
-        Json type = event.fields().get("type");
-        return Json.string(REGISTERED).equals(type)
-                || (Json.string(FORGOTTEN).equals(type) && region.equals(event.fields().get("region")));
-    }
-
-    private Optional<Key> key(Json event) {
-        return event instanceof Json.JObject object && concerns(object)
-                && object.fields().get("model") instanceof Json.JString model
-                && object.fields().get("version") instanceof Json.JString version
-                        ? Optional.of(new Key(new ModelName(model.value()), new VersionId(version.value())))
-                        : Optional.empty();
+    private Stream<Job> jobs(Mention mention) {
+        return switch (mention) {
+            case Mention.OfFile file -> Stream.of(job(file.path(), file.digest()));
+            case Mention.OfVersion named -> read(state -> confirmation.unfinished(state,
+                    state.get(Table.VERSIONS, Table.key(named.model(), named.version())).stream()).toList()).stream()
+                    .map(this::job);
+            case Mention.OfModel named -> read(state -> confirmation.unfinished(state,
+                    KeptVersions.withFiles(state, named.model() + "/")).toList()).stream().map(this::job);
+        };
     }
 
     /** A node that catches up by the log is told of all versions within moments. */
-    private void see(Key key) {
-        var first = new AtomicBoolean(true);
-        see(key, () -> (first.getAndSet(false) && firstTurns.tryAcquire()) ? withTurnOf(firstTurns, key) : inTurn(key));
-    }
-
-    private void see(Key key, Attempt attempt) {
-        see(Table.key(key.model(), key.version()), attempt);
+    private void see(Job job, boolean news) {
+        if (underWay.size() >= 2 * PERSISTING) {
+            lookAgain();
+            return;
+        }
+        var first = new AtomicBoolean(news);
+        see(job.name(),
+                () -> (first.getAndSet(false) && firstTurns.tryAcquire()) ? withTurnOf(firstTurns, job) : inTurn(job));
     }
 
     private void see(Sha256 dataset) {

@@ -17,11 +17,13 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
@@ -46,6 +48,8 @@ final class ArtifactSources {
     private final LongSupplier nanos;
     private final Set<URI> away = ConcurrentHashMap.newKeySet();
     private final Rarely refusals;
+    /** Several versions and paths may name the same bytes. */
+    private final Map<Sha256, CountDownLatch> fetching = new ConcurrentHashMap<>();
 
     /** @param timeout in which a source must get on, however long the whole artifact takes */
     ArtifactSources(HttpClient client, Peers sources, Duration timeout) {
@@ -68,6 +72,21 @@ final class ArtifactSources {
 
     /** @param idle run on this thread whenever the fetch goes on waiting for a source that has not begun to answer in time */
     boolean fetch(ArtifactStore store, Artifact artifact, Runnable idle) throws InterruptedException {
+        var mine = new CountDownLatch(1);
+        for (CountDownLatch other = fetching.putIfAbsent(artifact.digest(), mine); other != null; other = fetching
+                .putIfAbsent(artifact.digest(), mine)) {
+            idle.run();
+            other.await();
+        }
+        try {
+            return store.size(artifact.digest()).isPresent() || fetchAlone(store, artifact, idle);
+        } finally {
+            fetching.remove(artifact.digest());
+            mine.countDown();
+        }
+    }
+
+    private boolean fetchAlone(ArtifactStore store, Artifact artifact, Runnable idle) throws InterruptedException {
         Queue<URI> waiting = new ArrayDeque<>(inTurn());
         Set<URI> late = new HashSet<>();
         for (URI source = waiting.poll(); source != null; source = waiting.poll()) {
@@ -76,7 +95,8 @@ final class ArtifactSources {
                 boolean came = fetch(store, artifact, source, patience);
                 answered(source);
                 if (came) {
-                    LOG.info("Fetched artifact {} ({} bytes) from {}", artifact.digest(), artifact.size(), source);
+                    LOG.info("Fetched artifact {} ({} bytes) from {}", artifact.digest(),
+                            store.size(artifact.digest()).orElse(0L), source);
                     return true;
                 }
             } catch (ExecutionException e) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestInputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -19,7 +20,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -41,6 +44,7 @@ public final class ArtifactStore {
     private final Limits limits;
     private final LongSupplier freeBytes;
     private final List<Consumer<Sha256>> listeners = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Sha256>> fetchers = new CopyOnWriteArrayList<>();
 
     /**
      * How much is taken in.
@@ -84,6 +88,11 @@ public final class ArtifactStore {
     /** The file with these bytes, if this node holds them. */
     public Optional<Path> find(Sha256 digest) {
         return Optional.of(file(digest)).filter(Files::isRegularFile);
+    }
+
+    /** The artifact's size in bytes, if this node holds it. */
+    public Optional<Long> size(Sha256 digest) {
+        return find(digest).map(file -> file.toFile().length());
     }
 
     /** Whether this node holds the artifact undamaged: reads the whole file. */
@@ -194,6 +203,25 @@ public final class ArtifactStore {
         return size;
     }
 
+    /** Like {@link #find}, but has a missing artifact fetched from the other nodes, and waits for it at most so long. Does not block. */
+    public CompletableFuture<Optional<Path>> obtain(Sha256 digest, Duration patience) {
+        var found = new CompletableFuture<Optional<Path>>();
+        Consumer<Sha256> listener = stored -> {
+            if (stored.equals(digest)) {
+                found.complete(Optional.of(file(digest)));
+            }
+        };
+        listeners.add(listener);
+        Thread.startVirtualThread(() -> find(digest).ifPresentOrElse(file -> found.complete(Optional.of(file)),
+                () -> fetchers.forEach(fetcher -> fetcher.accept(digest))));
+        return found.completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)
+                .whenComplete((file, failure) -> listeners.remove(listener));
+    }
+
+    void onWanted(Consumer<Sha256> fetcher) {
+        fetchers.add(fetcher);
+    }
+
     /** Registers somebody who is told of each artifact right after it was stored, on the storing thread. */
     public void onStored(Consumer<Sha256> listener) {
         listeners.add(listener);
@@ -206,6 +234,11 @@ public final class ArtifactStore {
      * @throws ArtifactFailure if it is too large or the disk too full
      */
     public Upload begin(Sha256 digest, long announced) throws IOException {
+        return begin(Optional.of(digest), announced);
+    }
+
+    /** @param digest empty to take whatever comes */
+    public Upload begin(Optional<Sha256> digest, long announced) throws IOException {
         requireRoom(announced);
         return new Upload(this, digest, Files.createTempFile(incoming(), "upload-", ".part"));
     }

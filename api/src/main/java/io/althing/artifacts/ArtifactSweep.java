@@ -1,12 +1,8 @@
 package io.althing.artifacts;
 
-import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
-import io.althing.registry.Table;
-import io.althing.registry.rules.Retention;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.io.IOException;
@@ -14,16 +10,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes artifacts a day after somebody last asked for them: those that neither a version nor a policy names, and those that the region's
+ * Deletes artifacts a day after somebody last asked for them: those that no version, stored file or policy names, and those that the region's
  * policy no longer has it keep, of which the registry is told first.
  */
 public final class ArtifactSweep implements Runnable {
@@ -33,6 +27,8 @@ public final class ArtifactSweep implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactSweep.class);
     private static final Duration GRACE = Duration.ofDays(1);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
+    /** The rest waits for the next run. */
+    private static final int AT_ONCE = 10_000;
 
     private final RegistryStore registry;
     private final ArtifactStore artifacts;
@@ -52,8 +48,10 @@ public final class ArtifactSweep implements Runnable {
     public void run() {
         try {
             Instant since = clock.instant().minus(GRACE);
+
             read(this::forgettable).forEach(this::forget);
-            long freed = artifacts.sweep(read(this::kept), since);
+            long freed = artifacts.sweep(read(state -> KeptVersions.digests(state, reporter.region(), clock.instant())
+                    .collect(Collectors.toSet())), since);
             if (freed > 0) {
                 LOG.info("deleted {} bytes of artifacts that this region need not keep",
                         freed);
@@ -66,30 +64,19 @@ public final class ArtifactSweep implements Runnable {
 
     /** As of now: a node that lags does not know yet who needs what. */
     private <T> T read(Function<RegistryState, T> query) {
-        return registry.read(new Consistency.Linearizable(PATIENCE), query).join().value();
+        registry.read(new Consistency.Linearizable(PATIENCE), state -> true).join();
+        return registry.read(new Consistency.Local(), query).join().value();
     }
 
     private List<ModelVersion> forgettable(RegistryState state) {
-        return state.all(Table.MODELS, "").stream()
-                .flatMap(model -> Retention.forgettable(state, reporter.region(), model.name(), clock.instant())
-                        .stream())
-                .toList();
+        var kept = new KeptVersions(state, reporter.region(), clock.instant());
+        return KeptVersions.withFiles(state, "")
+                .filter(version -> version.verifiedIn().contains(reporter.region()) && !kept.keeps(version))
+                .limit(AT_ONCE).toList();
     }
 
     private void forget(ModelVersion version) {
-        if (version.verifiedIn().contains(reporter.region())) {
-            registry.propose(reporter.says("forget", version,
-                    new Command.ForgetArtifacts(version.model(), version.version(), reporter.region())), PATIENCE)
-                    .join();
-        }
-    }
-
-    /** What versions that the region keeps consist of, and what policies have versions tried with. */
-    private Set<Sha256> kept(RegistryState state) {
-        Set<ModelVersion> gone = forgettable(state).stream()
-                .filter(version -> !version.verifiedIn().contains(reporter.region())).collect(Collectors.toSet());
-        Stream<Sha256> versions = state.all(Table.VERSIONS, "").stream().filter(version -> !gone.contains(version))
-                .flatMap(version -> version.artifacts().stream()).map(Artifact::digest);
-        return Stream.concat(versions, Datasets.named(state)).collect(Collectors.toSet());
+        registry.propose(reporter.says("forget", version,
+                new Command.ForgetArtifacts(version.model(), version.version(), reporter.region())), PATIENCE).join();
     }
 }

@@ -4,7 +4,6 @@ import io.althing.registry.Actor;
 import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;
@@ -13,7 +12,6 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
-import io.althing.registry.rules.Retention;
 import io.althing.store.Consistency;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
@@ -24,9 +22,9 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,20 +60,21 @@ public final class Confirmation {
         this.sources = sources;
     }
 
-    /** Versions that this region is to keep and whose files this node lacks or has not confirmed. */
-    List<ArtifactReplicator.Key> unfinished() throws IOException {
-        Set<Sha256> held = store.held();
-        return registry
-                .read(new Consistency.Local(),
-                        state -> KeptVersions.unfinished(state, reporter.region(), InstantSource.system().instant(),
-                                held))
-                .join().value().stream().map(version -> new ArtifactReplicator.Key(version.model(), version.version()))
-                .toList();
+    /** Those of the versions that this region is to keep and whose files this node lacks or has not confirmed. */
+    Stream<ArtifactReplicator.Key> unfinished(RegistryState state, Stream<ModelVersion> versions) {
+        return versions.filter(version -> !version.artifacts().isEmpty())
+                .filter(version -> !version.verifiedIn().contains(reporter.region())
+                        || !KeptVersions.isWhole(version, this::holds))
+                .filter(kept(state)::keeps)
+                .map(version -> new ArtifactReplicator.Key(version.model(), version.version()));
     }
 
-    /** The model's versions that the region's policy has it keep no more. */
-    private List<ModelVersion> forgotten(RegistryState state, ModelName model) {
-        return Retention.forgettable(state, reporter.region(), model, InstantSource.system().instant());
+    boolean holds(Sha256 digest) {
+        return store.size(digest).isPresent();
+    }
+
+    private KeptVersions kept(RegistryState state) {
+        return new KeptVersions(state, reporter.region(), InstantSource.system().instant());
     }
 
     /** One try; true if there is nothing left to do. Blocks. */
@@ -86,7 +85,7 @@ public final class Confirmation {
                     .read(new Consistency.Local(),
                             state -> state.get(Table.VERSIONS, Table.key(key.model(), key.version())))
                     .join().value();
-            if (version.isEmpty() || isForgotten(version.get())) {
+            if (version.isEmpty() || version.get().artifacts().isEmpty() || isForgotten(version.get())) {
                 return true;
             }
             if (!fetchAll(version.get(), idle)) {
@@ -106,7 +105,7 @@ public final class Confirmation {
     private boolean fetchAll(ModelVersion version, Runnable idle) throws IOException, InterruptedException {
         boolean whole = true;
         for (Artifact artifact : version.artifacts()) {
-            whole &= store.find(artifact.digest()).isPresent() || sources.fetch(store, artifact, idle);
+            whole &= holds(artifact.digest()) || sources.fetch(store, artifact, idle);
         }
         for (Artifact artifact : version.artifacts()) {
             whole = whole && store.findToName(artifact.digest()).isPresent();
@@ -130,8 +129,7 @@ public final class Confirmation {
     }
 
     private boolean isForgotten(ModelVersion version) {
-        return registry.read(new Consistency.Local(), state -> forgotten(state, version.model())).join().value()
-                .contains(version);
+        return registry.read(new Consistency.Local(), state -> !kept(state).keeps(version)).join().value();
     }
 
     private boolean confirm(ModelVersion version, Duration timeout) {
@@ -141,6 +139,7 @@ public final class Confirmation {
             LOG.info("Confirmed the artifacts of version {} of {}", version.version(), version.model());
         }
         receipt.rejection()
+                .filter(why -> !(why instanceof Rejection.NotFound))
                 .filter(why -> !(why instanceof Rejection.NotNow now && now.rule().equals("already-verified")))
                 .ifPresent(why -> LOG.warn("version {} of model {} cannot be confirmed: {}", version.version(),
                         version.model(), why.detail()));
@@ -149,9 +148,20 @@ public final class Confirmation {
 
     /** One try to get recorded requests that a policy names; true if this node has them or no policy names them any more. Blocks. */
     boolean fetch(Sha256 dataset) throws IOException, InterruptedException {
-        return store.find(dataset).isPresent()
+        return holds(dataset)
                 || registry.read(new Consistency.Local(), state -> Datasets.named(state).noneMatch(dataset::equals))
                         .join().value()
-                || sources.fetch(store, new Artifact("dataset", "jsonl", dataset, 0));
+                || fetch(dataset, () -> {});
+    }
+
+    /** One try to get a stored file's bytes; true if this node has them or the path names them no more. Blocks. */
+    boolean fetch(String path, Sha256 digest, Runnable idle) throws IOException, InterruptedException {
+        return registry.read(new Consistency.Local(), state -> state.get(Table.FILES, path)).join().value()
+                .filter(file -> file.digest().equals(digest)).isEmpty() || store.findToName(digest).isPresent()
+                || fetch(digest, idle);
+    }
+
+    boolean fetch(Sha256 digest, Runnable idle) throws InterruptedException {
+        return sources.fetch(store, new Artifact("file", "bytes", digest, 0), idle);
     }
 }

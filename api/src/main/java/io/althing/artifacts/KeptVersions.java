@@ -1,59 +1,70 @@
 package io.althing.artifacts;
 
+import io.althing.registry.ActiveRollout;
+import io.althing.registry.Artifact;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Sha256;
+import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.rules.Retention;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The versions whose files a region is to keep. */
+/** Tells the versions whose files a region is to keep. Quick if asked model by model. One thread; valid as long as the state is. */
 public final class KeptVersions {
-    private static final int AT_ONCE = 256;
+    private final Function<ModelName, Predicate<ModelVersion>> retention;
+    private final Map<ModelName, Predicate<ModelVersion>> last = new HashMap<>();
 
-    private KeptVersions() {}
-
-    /** Those of which a file is not among the held ones. */
-    public static List<ModelVersion> lacking(RegistryState state, Region region, Instant now, Set<Sha256> held) {
-        return where(state, region, now, version -> !isWhole(version, held));
+    public KeptVersions(RegistryState state, Region region, Instant now) {
+        this.retention = model -> Retention.forgets(state, region, model, now);
     }
 
-    /** Those that are lacking, or that the region has not confirmed. */
-    static List<ModelVersion> unfinished(RegistryState state, Region region, Instant now, Set<Sha256> held) {
-        return where(state, region, now, version -> !isWhole(version, held) || !version.verifiedIn().contains(region));
+    /** False if the region's retention deletes the version's files. */
+    public boolean keeps(ModelVersion version) {
+        last.keySet().retainAll(Set.of(version.model()));
+        return !last.computeIfAbsent(version.model(), retention).test(version);
     }
 
-    private static boolean isWhole(ModelVersion version, Set<Sha256> held) {
-        return version.artifacts().stream().allMatch(artifact -> held.contains(artifact.digest()));
+    /** The versions under a key's prefix that have files, read while the stream is consumed. */
+    public static Stream<ModelVersion> withFiles(RegistryState state, String prefix) {
+        return TableScan.of(state, Table.VERSIONS, prefix).filter(version -> !version.artifacts().isEmpty());
     }
 
-    private static List<ModelVersion> where(RegistryState state, Region region, Instant now,
-            Predicate<ModelVersion> wanted) {
-        Map<ModelName, List<ModelVersion>> forgotten = new HashMap<>();
-        List<ModelVersion> found = new ArrayList<>();
-        Optional<String> after = Optional.empty();
-        List<RegistryState.Row<ModelVersion>> rows;
-        do {
-            rows = state.range(Table.VERSIONS, "", after, AT_ONCE);
-            for (RegistryState.Row<ModelVersion> row : rows) {
-                after = Optional.of(row.key());
-                ModelVersion version = row.value();
-                if (wanted.test(version) && !forgotten
-                        .computeIfAbsent(version.model(), model -> Retention.forgettable(state, region, model, now))
-                        .contains(version)) {
-                    found.add(version);
-                }
-            }
-        } while (rows.size() == AT_ONCE);
-        return found;
+    /** The kept versions of which a file is not among the held ones. */
+    public static Stream<ModelVersion> lacking(RegistryState state, Region region, Instant now, Set<Sha256> held) {
+        return withFiles(state, "").filter(version -> !isWhole(version, held::contains))
+                .filter(new KeptVersions(state, region, now)::keeps);
+    }
+
+    /** What the region must not delete, with repetitions: of versions that it keeps or still vouches for, of policies, and stored files. */
+    public static Stream<Sha256> digests(RegistryState state, Region region, Instant now) {
+        var kept = new KeptVersions(state, region, now);
+        Stream<Sha256> versions = withFiles(state, "")
+                .filter(version -> version.verifiedIn().contains(region) || kept.keeps(version))
+                .flatMap(version -> version.artifacts().stream()).map(Artifact::digest);
+        return Stream.concat(versions,
+                Stream.concat(Datasets.named(state), TableScan.of(state, Table.FILES, "").map(StoredFile::digest)));
+    }
+
+    static boolean isWhole(ModelVersion version, Predicate<Sha256> held) {
+        return version.artifacts().stream().map(Artifact::digest).allMatch(held);
+    }
+
+    /** The versions that models with a rollout, now or earlier, need. */
+    static Stream<ModelVersion> inService(RegistryState state) {
+        return Stream.concat(TableScan.of(state, Table.TARGETS, "").map(ServingTarget::model),
+                TableScan.of(state, Table.ACTIVE_ROLLOUTS, "").map(ActiveRollout::model)).distinct()
+                .flatMap(model -> Retention.needed(state, model).stream()
+                        .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version)).stream()));
     }
 }

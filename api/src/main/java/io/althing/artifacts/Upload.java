@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * One artifact on its way in: digested while it is written, synced, and only then given its name. One thread at a time. Each method may
@@ -19,14 +20,14 @@ public final class Upload implements AutoCloseable {
     private static final long CHECK_EVERY = 8L << 20;
 
     private final ArtifactStore store;
-    private final Sha256 expected;
+    private final Optional<Sha256> expected;
     private final Path temporary;
     private final FileChannel channel;
     private final MessageDigest digest;
     private long written;
     private long checked;
 
-    Upload(ArtifactStore store, Sha256 expected, Path temporary) throws IOException {
+    Upload(ArtifactStore store, Optional<Sha256> expected, Path temporary) throws IOException {
         this.store = store;
         this.expected = expected;
         this.temporary = temporary;
@@ -53,15 +54,16 @@ public final class Upload implements AutoCloseable {
     }
 
     /** Checks the digest, syncs, and gives the file its name. On return the artifact is on disk. */
-    public void commit() throws IOException {
+    public Sha256 commit() throws IOException {
         Sha256 actual = new Sha256(HexFormat.of().formatHex(digest.digest()));
-        if (!actual.equals(expected)) {
+        if (expected.isPresent() && !actual.equals(expected.get())) {
             throw new ArtifactFailure(ArtifactFailure.Reason.WRONG_DIGEST, "the " + written
-                    + " bytes that came have the SHA-256 " + actual + ", not " + expected + "; nothing was kept");
+                    + " bytes that came have the SHA-256 " + actual + ", not " + expected.get() + "; nothing was kept");
         }
         onDisk(() -> channel.force(true));
         channel.close();
-        store.publish(temporary, expected);
+        store.publish(temporary, actual);
+        return actual;
     }
 
     @Override

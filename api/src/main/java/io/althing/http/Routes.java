@@ -72,7 +72,7 @@ public final class Routes {
     public void plain(HttpMethod method, String path, OperationHandler operation) {
         stream(method, path,
                 context -> actor(context).filter(actor -> admits(context, actor))
-                        .ifPresent(actor -> run(context, operation, actor, Future.succeededFuture(new byte[0]))));
+                        .ifPresent(actor -> answer(context, actor, operation)));
     }
 
     /** Binds an operation outside the document that takes its body as it is, up to so many bytes, from anybody whose token is not wrong. */
@@ -80,6 +80,16 @@ public final class Routes {
         stream(method, path,
                 context -> actor(context).filter(actor -> admits(context, actor))
                         .ifPresent(actor -> collect(context, maxBodyBytes, actor, operation)));
+    }
+
+    /** Ends a request of a {@link #stream} with an operation, whose deadline begins now. */
+    public void answer(RoutingContext context, Actor actor, OperationHandler operation) {
+        run(context, operation, actor, Future.succeededFuture(new byte[0]));
+    }
+
+    /** The registry on behalf of the caller of a {@link #stream}, for reads. */
+    public Call call(RoutingContext context, Actor actor) {
+        return new Call(context, serving, actor, new byte[0]);
     }
 
     private void collect(RoutingContext context, int maxBodyBytes, Actor actor, OperationHandler operation) {
@@ -119,7 +129,7 @@ public final class Routes {
 
     /** Whether no page of another site asks for a change; answers it with 403 if one does. */
     public boolean admitsSite(RoutingContext context) {
-        boolean foreign = fromAnotherSite(context.request());
+        boolean foreign = Sites.fromAnotherSite(context.request());
         if (foreign) {
             send(context, Problem.of("not-permitted", 403,
                     "a web page of another site asked for this; what changes something is asked for by programs, or here"));
@@ -201,22 +211,6 @@ public final class Routes {
         return request.getHeader("X-Requested-With") == null
                 ? List.of("Bearer", "Basic realm=\"Althing\", charset=\"UTF-8\"")
                 : List.of("Bearer");
-    }
-
-    /** A browser sends passwords along whoever made the page, but says so (W3C Fetch Metadata). */
-    private static boolean fromAnotherSite(HttpServerRequest request) {
-        String site = request.getHeader("Sec-Fetch-Site");
-        boolean reads = request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
-        return !reads && (site == null ? foreignForm(request) : !site.equals("same-origin") && !site.equals("none"));
-    }
-
-    /** Over plain HTTP a browser names only the origin. A page of another one can send neither JSON nor a bearer token. */
-    private static boolean foreignForm(HttpServerRequest request) {
-        String origin = request.getHeader("Origin");
-        return origin != null && request.method().equals(HttpMethod.POST)
-                && !origin.endsWith("://" + request.getHeader("Host"))
-                && !MediaTypes.isJson(String.valueOf(request.getHeader("Content-Type")))
-                && !String.valueOf(request.getHeader("Authorization")).startsWith("Bearer ");
     }
 
     /** The caller with the person it says it acts for: recorded with what it does, never a reason to permit it. */

@@ -1,5 +1,6 @@
 package io.althing.resource;
 
+import io.althing.artifacts.KeptVersions;
 import io.althing.audit.json.Json;
 import io.althing.history.History;
 import io.althing.http.Answer;
@@ -17,6 +18,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.store.Consistency;
 import io.althing.store.Read;
 import io.althing.store.Receipt;
 import io.althing.store.StoreFailure;
@@ -174,17 +176,19 @@ final class ClusterResource implements Resource {
         Map<NodeId, Boolean> votes = api.store().status().members().stream()
                 .collect(Collectors.toMap(StoreStatus.MemberStatus::node, StoreStatus.MemberStatus::voter,
                         Boolean::logicalOr));
-        return call.read(state -> heldOnlyBy(state, leaving, votes)).map(read -> {
-            List<String> lost = read.value();
-            if (!lost.isEmpty() && !call.query("acceptLoss", Boolean::parseBoolean).orElse(false)) {
-                throw Problem.of("not-now", 409, leaving.node() + " may be the last node with the files of "
-                        + String.join(", ", lost.subList(0, Math.min(NAMED, lost.size())))
-                        + (lost.size() > NAMED ? " and " + (lost.size() - NAMED) + " more versions" : "")
-                        + ". Let another region fetch them, give a vote to a node of its region that has them, upload them with `althing artifact put FILE`, or give them up with --accept-loss")
-                        .with("rule", "last-holder").asException();
-            }
-            return true;
-        });
+        return call.read(state -> true).compose(fresh -> call.aside(
+                () -> api.store().read(new Consistency.Local(), state -> heldOnlyBy(state, leaving, votes)).join()))
+                .map(read -> {
+                    List<String> lost = read.value();
+                    if (!lost.isEmpty() && !call.query("acceptLoss", Boolean::parseBoolean).orElse(false)) {
+                        throw Problem.of("not-now", 409, leaving.node() + " may be the last node with the files of "
+                                + String.join(", ", lost.subList(0, Math.min(NAMED, lost.size())))
+                                + (lost.size() > NAMED ? " and " + (lost.size() - NAMED) + " more versions" : "")
+                                + ". Let another region fetch them, give a vote to a node of its region that has them, upload them with `althing artifact put FILE`, or give them up with --accept-loss")
+                                .with("rule", "last-holder").asException();
+                    }
+                    return true;
+                });
     }
 
     /**
@@ -200,7 +204,7 @@ final class ClusterResource implements Resource {
                         ? votes.getOrDefault(member.node(), false) || !votes.getOrDefault(leaving.node(), false)
                         : state.get(Table.REGIONS, member.region().value()).filter(RegionRecord::absent).isEmpty())
                 .map(Genesis.Member::region).toList();
-        return state.all(Table.VERSIONS, "").stream()
+        return KeptVersions.withFiles(state, "")
                 .filter(version -> version.verifiedIn().contains(leaving.region())
                         && Collections.disjoint(version.verifiedIn(), staying))
                 .map(version -> version.model() + " " + version.version()).toList();

@@ -27,24 +27,26 @@ final class Intake {
     private final HttpServerRequest request;
     private final Vertx vertx;
     private final ArtifactStore store;
-    private final Sha256 digest;
+    private final Optional<Sha256> expected;
     private final Duration patience;
-    private final Promise<Boolean> done = ContextInternal.current().promise();
+    private final Promise<Stored> done = ContextInternal.current().promise();
     private long came;
     private long before;
     private boolean writing;
 
+    /** @param fresh false if the artifact was known to be there already, undamaged */
+    record Stored(Sha256 digest, long bytes, boolean fresh) {}
+
     /** @param patience in which the upload must get on */
-    Intake(RoutingContext context, ArtifactStore store, Sha256 digest, Duration patience) {
+    Intake(RoutingContext context, ArtifactStore store, Optional<Sha256> expected, Duration patience) {
         this.patience = patience;
         this.request = context.request();
         this.vertx = context.vertx();
         this.store = store;
-        this.digest = digest;
+        this.expected = expected;
     }
 
-    /** True if the artifact is new here or what was there was damaged, false if it was there already. */
-    Future<Boolean> run() {
+    Future<Stored> run() {
         request.exceptionHandler(cause -> done.tryFail(cause instanceof HttpClosedException
                 ? cause
                 : Problem.of("malformed-body", 400, "the file broke off; send it again").asException()));
@@ -63,15 +65,16 @@ final class Intake {
     }
 
     private Optional<Upload> begin() throws java.io.IOException {
-        if (store.holdsWhole(digest)) {
+        if (expected.isPresent() && store.holdsWhole(expected.get())) {
             return Optional.empty();
         }
         String announced = request.getHeader("Content-Length");
-        return Optional.of(store.begin(digest, announced == null ? 0 : Long.parseLong(announced)));
+        return Optional.of(store.begin(expected, announced == null ? 0 : Long.parseLong(announced)));
     }
 
     /** What is stored stays; but bytes that are not it are refused all the same. */
-    private Future<Boolean> known() {
+    private Future<Stored> known() {
+        Sha256 digest = expected.orElseThrow();
         MessageDigest sent = Sha256.begin();
         request.handler(chunk -> {
             came += chunk.length();
@@ -80,7 +83,7 @@ final class Intake {
         request.endHandler(end -> {
             Sha256 actual = new Sha256(HexFormat.of().formatHex(sent.digest()));
             if (actual.equals(digest)) {
-                done.tryComplete(false);
+                done.tryComplete(new Stored(digest, came, false));
             } else {
                 done.tryFail(new ArtifactFailure(ArtifactFailure.Reason.WRONG_DIGEST,
                         "the bytes that came have the SHA-256 " + actual + ", not " + digest
@@ -91,7 +94,7 @@ final class Intake {
         return done.future();
     }
 
-    private Future<Boolean> take(Upload upload) {
+    private Future<Stored> take(Upload upload) {
         request.handler(chunk -> {
             request.pause();
             came += chunk.length();
@@ -103,10 +106,8 @@ final class Intake {
         });
         request.endHandler(end -> {
             writing = true;
-            vertx.executeBlocking(() -> {
-                upload.commit();
-                return true;
-            }, false).onComplete(done::tryComplete, done::tryFail);
+            vertx.executeBlocking(() -> new Stored(upload.commit(), came, true), false).onComplete(done::tryComplete,
+                    done::tryFail);
         });
         request.resume();
         return done.future().eventually(() -> vertx.executeBlocking(() -> {

@@ -1,11 +1,12 @@
 package io.althing.resource;
 
 import io.althing.artifacts.ArtifactStore;
+import io.althing.artifacts.Copies;
 import io.althing.checkpoint.CheckpointService;
-import io.althing.events.EventsResource;
 import io.althing.console.AgentPages;
 import io.althing.console.AgentResource;
 import io.althing.console.ConsoleResource;
+import io.althing.events.EventsResource;
 import io.althing.history.History;
 import io.althing.http.ApiContext;
 import io.althing.http.ApiServer;
@@ -17,11 +18,11 @@ public final class Resources {
     private Resources() {}
 
     /** The resources to start an {@link ApiServer} with. */
-    public static List<Resource> of(ApiContext api, ArtifactStore artifacts, ReplicationGroup group,
+    public static List<Resource> of(ApiContext api, ArtifactStore artifacts, Copies copies, ReplicationGroup group,
             CheckpointService checkpoints, AuditServices audit, AgentPages agents) {
         var history = new History(api.store(), audit.search(), api.clock());
         return List.of(new TagResource(), new EventsResource(api), new ArtifactResource(api, artifacts),
-                new BlobResource(),
+                new BlobResource(), new FileResource(api, artifacts, copies),
                 new TileResource(api, checkpoints), new WitnessResource(checkpoints),
                 new ReceiptResource(api, checkpoints), new MetricsResource(api), new DocsResource(),
                 new HealthResource(api),

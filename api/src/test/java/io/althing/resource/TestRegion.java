@@ -1,12 +1,13 @@
 package io.althing.resource;
 
 import io.althing.artifacts.ArtifactStore;
+import io.althing.artifacts.Copies;
 import io.althing.audit.witness.FileCosignStore;
 import io.althing.checkpoint.CheckpointService;
 import io.althing.checkpoint.Signers;
 import io.althing.codec.Codecs;
-import io.althing.http.Anonymous;
 import io.althing.console.AgentPages;
+import io.althing.http.Anonymous;
 import io.althing.http.ApiContext;
 import io.althing.http.ApiServer;
 import io.althing.http.Settings;
@@ -39,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -70,6 +72,7 @@ public final class TestRegion implements AutoCloseable {
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Conformance conformance = new Conformance();
     private final FakeMembership membership = new FakeMembership();
+    private final List<URI> copiedTo = new CopyOnWriteArrayList<>();
     private int requests;
 
     public static TestRegion start(Path data) {
@@ -126,7 +129,8 @@ public final class TestRegion implements AutoCloseable {
         this.cosigned = FileCosignStore.create(data.resolve("cosigned"));
         this.checkpoints = new CheckpointService(Signers.alone(data, cosigned), seen);
         this.server = ApiServer.start(api,
-                Resources.of(api, artifacts, new ReplicationGroup(membership, new LoneReplica(memory)), checkpoints,
+                Resources.of(api, artifacts, new Copies(Peers.none().at(() -> copiedTo), copiedTo::size),
+                        new ReplicationGroup(membership, new LoneReplica(memory)), checkpoints,
                         new AuditServices(
                                 new AuditIndex(seen.audit(), new StateSubjects(memory), new MemoryKeyValue(),
                                         System::nanoTime),
@@ -161,6 +165,11 @@ public final class TestRegion implements AutoCloseable {
 
     public ArtifactStore artifacts() {
         return artifacts;
+    }
+
+    /** From now on a file counts as stored only when the other region holds it. */
+    void needsCopiesIn(TestRegion other) {
+        copiedTo.add(other.base());
     }
 
     FakeMembership membership() {

@@ -2,12 +2,12 @@ package io.althing.backup;
 
 import io.althing.artifacts.Datasets;
 import io.althing.artifacts.KeptVersions;
-import io.althing.registry.Artifact;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,27 +25,22 @@ import java.util.stream.Stream;
  * @param kept false if no region holds it or is to serve it; of recorded requests, if no version will be tried with them
  */
 public record NamedFile(Sha256 digest, String use, Optional<Long> size, boolean kept) {
-    private static final int AT_ONCE = 256;
 
-    /** The files of all versions, and the recorded requests of policies; each digest once. */
+    /** The files of all versions, stored files, and the recorded requests of policies; each digest once. */
     static List<NamedFile> in(RegistryState state) {
         Map<Sha256, NamedFile> files = new LinkedHashMap<>();
-        var rows = state.range(Table.VERSIONS, "", Optional.empty(), AT_ONCE);
-        while (!rows.isEmpty()) {
-            rows.stream().flatMap(row -> of(row.value(), state))
-                    .forEach(file -> files.merge(file.digest, file, (one, other) -> one.kept ? one : other));
-            rows = state.range(Table.VERSIONS, "", Optional.of(rows.getLast().key()), AT_ONCE);
-        }
+        Stream<NamedFile> stored = TableScan.of(state, Table.FILES, "")
+                .map(file -> new NamedFile(file.digest(), "the stored file " + file.path(), Optional.of(file.size()),
+                        true));
+        Stream.concat(KeptVersions.withFiles(state, "").flatMap(version -> of(version, state)), stored)
+                .forEach(file -> files.merge(file.digest, file, (one, other) -> one.kept ? one : other));
         recordedRequests(state).forEach(file -> files.putIfAbsent(file.digest, file));
         return List.copyOf(files.values());
     }
 
     /** All but those that the region's retention has deleted. */
     static Set<Sha256> retained(RegistryState state, Region region, Instant at) {
-        Stream<ModelVersion> versions = Stream.concat(KeptVersions.lacking(state, region, at, Set.of()).stream(),
-                state.all(Table.VERSIONS, "").stream().filter(version -> version.verifiedIn().contains(region)));
-        return Stream.concat(versions.flatMap(version -> version.artifacts().stream()).map(Artifact::digest),
-                Datasets.named(state)).collect(Collectors.toSet());
+        return KeptVersions.digests(state, region, at).collect(Collectors.toSet());
     }
 
     /** Those that are needed come first. A rollout holds its whole policy set, also policies that were corrected since. */

@@ -322,7 +322,7 @@ abstract class JoiningCommand extends GuidedCommand {
             recorded.removeAll(members.lackedByAllBut(member, members.all()));
         }
         if (!recorded.isEmpty() && !acceptLoss) {
-            return Optional.of(member.node() + " to fetch the recorded requests " + String.join(", ", recorded)
+            return Optional.of(member.node() + " to fetch " + RecordedRequests.some(recorded)
                     + "; if it cannot, its log says why. To go on without them, give --accept-loss");
         }
         return lost.isEmpty() || acceptLoss

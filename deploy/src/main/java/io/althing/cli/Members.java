@@ -311,7 +311,7 @@ final class Members {
         }
     }
 
-    /** The registry guards the files of versions, but does not know who holds recorded requests. */
+    /** The registry guards the files of versions, but does not know who holds recorded requests and stored files. */
     private void requireOtherHolders(Genesis.Member leaving) {
         List<Genesis.Member> all = all();
         List<String> last = new ArrayList<>(all.contains(leaving) ? lackedByAllBut(leaving, all) : List.of());
@@ -319,13 +319,13 @@ final class Members {
             lackedBy(leaving).ifPresent(last::removeAll);
         }
         if (!last.isEmpty()) {
-            throw new UserError(ExitCode.REFUSED, leaving.node() + " may be the last node with the recorded requests "
-                    + String.join(", ", last)
+            throw new UserError(ExitCode.REFUSED, leaving.node() + " may be the last node with "
+                    + RecordedRequests.some(last)
                     + ". Let another node fetch them, upload them to one with `althing artifact put FILE --via REGION`, or give them up with --accept-loss");
         }
     }
 
-    /** The recorded requests that all other nodes lack, of those that tell. Asks no more of them than it needs, since one may be silent. */
+    /** The recorded requests and stored files that all other nodes lack, of those that tell. Asks no more of them than it needs, since one may be silent. */
     List<String> lackedByAllBut(Genesis.Member leaving, List<Genesis.Member> all) {
         Optional<List<String>> common = Optional.empty();
         for (Genesis.Member other : all) {

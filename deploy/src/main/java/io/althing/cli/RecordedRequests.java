@@ -12,10 +12,12 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The artifacts that policies name as {@code validation.dataset}. */
 final class RecordedRequests {
+    private static final int NAMED = 5;
     private static final int MISSING = 404;
 
     private RecordedRequests() {}
@@ -42,10 +44,19 @@ final class RecordedRequests {
                 .toList();
     }
 
-    /** Those that a node's answer at {@code /v1/cluster/lacking} lists, as policies name them. Earlier builds list none. */
+    /** The recorded requests and stored files that a node's answer at {@code /v1/cluster/lacking} lists, for people. Earlier builds list none. */
     static List<String> lacking(ApiResponse answer) {
-        return answer.json().path("recordedRequests").valueStream().map(JsonNode::asText).map("sha256:"::concat)
-                .toList();
+        JsonNode json = answer.json();
+        return Stream.concat(
+                json.path("recordedRequests").valueStream()
+                        .map(digest -> "the recorded requests sha256:" + digest.asText()),
+                json.path("files").valueStream().map(path -> "the stored file " + path.asText())).toList();
+    }
+
+    /** The first few of what is {@link #lacking}. */
+    static String some(List<String> lacking) {
+        return lacking.stream().limit(NAMED)
+                .collect(Collectors.joining(", ", "", lacking.size() > NAMED ? " and more" : ""));
     }
 
     private static boolean lacks(ApiClient region, String digest) {

@@ -4,6 +4,7 @@ import io.althing.artifacts.ArtifactReplicator;
 import io.althing.artifacts.ArtifactStore;
 import io.althing.artifacts.ArtifactSweep;
 import io.althing.artifacts.Confirmation;
+import io.althing.artifacts.Copies;
 import io.althing.audit.witness.CosignStore;
 import io.althing.checkpoint.CheckpointMeters;
 import io.althing.checkpoint.CheckpointService;
@@ -225,7 +226,8 @@ public final class NodeMain implements AutoCloseable {
                 settings(config),
                 meters);
         server = closeStack.push(ApiServer.start(api,
-                Resources.of(api, artifacts, new ReplicationGroup(new RaftMembership(raft.raft()), replica),
+                Resources.of(api, artifacts, Copies.ofMajority(peers, store),
+                        new ReplicationGroup(new RaftMembership(raft.raft()), replica),
                         checkpoints, new AuditServices(search, archive), new AgentPages(peers, clock))));
         CertificateWatch.start(raft.raft(), certificates, checks, meters, server::reloadCertificate);
         checkpoints.start();

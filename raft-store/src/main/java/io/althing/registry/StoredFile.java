@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 public record StoredFile(String path, Sha256 digest, long size, String by, Instant at) {
     /** One command deletes at most so many. */
     public static final int AT_ONCE = 1000;
+    /** The read-only folder that shows each version's artifacts under {@code MODEL/VERSION}. */
+    public static final String VERSIONS = "althing-versions";
     private static final Pattern LOGGED = Pattern.compile("((?:.*/)?(m-[0-9a-f]{32})/artifacts)/MLmodel");
 
     /**
@@ -28,5 +30,15 @@ public record StoredFile(String path, Sha256 digest, long size, String by, Insta
     public Optional<LoggedModel> loggedModel() {
         return Optional.of(LOGGED.matcher(path)).filter(Matcher::matches)
                 .map(found -> new LoggedModel(found.group(2), found.group(1)));
+    }
+
+    /** The folder that shows the version's artifacts. */
+    public static String folderOf(ModelName model, VersionId version) {
+        return VERSIONS + "/" + model + "/" + version;
+    }
+
+    /** Whether the path is {@link #VERSIONS} or below it. */
+    public static boolean isReserved(String path) {
+        return (path + "/").startsWith(VERSIONS + "/");
     }
 }

@@ -78,12 +78,15 @@ final class FileDecisions {
     }
 
     private static boolean isPath(String path) {
-        return Arrays.stream(path.split("/", -1)).allMatch(segment -> CatalogDecisions.plain(segment)
-                && !segment.equals(".") && !segment.equals("..") && segment.indexOf('\\') < 0);
+        return !StoredFile.isReserved(path)
+                && Arrays.stream(path.split("/", -1)).allMatch(segment -> CatalogDecisions.plain(segment)
+                        && !segment.equals(".") && !segment.equals("..") && segment.indexOf('\\') < 0);
     }
 
     private static Outcome noPath(String path) {
         return DecisionContext.invalid("path", path,
-                "write names joined by /, without . and .., backslashes and control characters");
+                StoredFile.isReserved(path)
+                        ? "the files of versions never change; use a folder other than " + StoredFile.VERSIONS
+                        : "write names joined by /, without . and .., backslashes and control characters");
     }
 }

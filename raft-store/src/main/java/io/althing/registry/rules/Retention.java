@@ -12,29 +12,40 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.VersionId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Which versions' files a region need not keep: by its policy, and only if no region serves them or may return to them. */
 public final class Retention {
     /** The version before may turn out to be one that the region cannot load. */
     private static final int STEPS_BACK = 2;
+    private static final Comparator<ModelVersion> AGE = Comparator.comparing(ModelVersion::createdAt)
+            .thenComparing(ModelVersion::version);
 
     private Retention() {}
 
     /** The model's versions whose files the region deletes at that time. It spares those that any region served last, also before a stop. */
     public static List<ModelVersion> forgettable(RegistryState state, Region region, ModelName model, Instant now) {
+        return versions(state, region, model).filter(forgets(state, region, model, now)).sorted(AGE.reversed())
+                .toList();
+    }
+
+    /** Tells the {@link #forgettable} versions without holding the model's versions in memory. Valid as long as the state is. */
+    public static Predicate<ModelVersion> forgets(RegistryState state, Region region, ModelName model, Instant now) {
         List<VersionId> spared = state.all(Table.TARGETS, model + "/").stream()
                 .flatMap(target -> Stream.concat(servedLast(state, target), cutShort(state, target).stream())).toList();
-        return permitted(state, region, model, now).stream().filter(version -> !spared.contains(version.version()))
-                .toList();
+        return permits(state, region, model, now).and(version -> !spared.contains(version.version()));
     }
 
     /** A stop retires all versions as ways back, but a person may roll one out again. */
@@ -52,18 +63,50 @@ public final class Retention {
 
     /** Those that the registry lets the region forget, whichever build its nodes run. */
     static List<ModelVersion> permitted(RegistryState state, Region region, ModelName model, Instant now) {
-        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
-        Optional<RegionPolicy.Retention> rule = ModelPolicies.of(state, active, region, model).retention();
+        return versions(state, region, model).filter(permits(state, region, model, now)).toList();
+    }
+
+    /** Tells the {@link #permitted} versions. */
+    static Predicate<ModelVersion> permits(RegistryState state, Region region, ModelName model, Instant now) {
+        Optional<RegionPolicy.Retention> rule = rule(state, region, model);
         if (rule.isEmpty()) {
-            return List.of();
+            return version -> false;
         }
         Instant young = now.minus(Duration.ofMillis(rule.get().durationMillis()));
         Set<VersionId> needed = needed(state, model);
-        return state.all(Table.VERSIONS, model + "/").stream().filter(version -> !version.artifacts().isEmpty())
-                .sorted(Comparator.comparing(ModelVersion::createdAt).thenComparing(ModelVersion::version).reversed())
-                .skip(rule.get().versions())
-                .filter(version -> version.createdAt().isBefore(young) && !needed.contains(version.version()))
-                .toList();
+        Predicate<ModelVersion> superseded = superseded(withFiles(state, model).iterator(), rule.get().versions());
+        return version -> !version.artifacts().isEmpty() && version.createdAt().isBefore(young)
+                && !needed.contains(version.version()) && superseded.test(version);
+    }
+
+    /** Whether so many versions are newer. All questions together read the versions at most once. */
+    private static Predicate<ModelVersion> superseded(Iterator<ModelVersion> unread, int count) {
+        var newest = new PriorityQueue<>(AGE);
+        return version -> {
+            while (count > 0 && (newest.size() < count || AGE.compare(newest.element(), version) <= 0)) {
+                if (!unread.hasNext()) {
+                    return false;
+                }
+                newest.add(unread.next());
+                if (newest.size() > count) {
+                    newest.remove();
+                }
+            }
+            return true;
+        };
+    }
+
+    private static Optional<RegionPolicy.Retention> rule(RegistryState state, Region region, ModelName model) {
+        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        return ModelPolicies.of(state, active, region, model).retention();
+    }
+
+    private static Stream<ModelVersion> versions(RegistryState state, Region region, ModelName model) {
+        return rule(state, region, model).isPresent() ? withFiles(state, model) : Stream.empty();
+    }
+
+    private static Stream<ModelVersion> withFiles(RegistryState state, ModelName model) {
+        return TableScan.of(state, Table.VERSIONS, model + "/").filter(version -> !version.artifacts().isEmpty());
     }
 
     /** Where rollbacks may lead the region. */
@@ -80,7 +123,8 @@ public final class Retention {
         return ways;
     }
 
-    private static Set<VersionId> needed(RegistryState state, ModelName model) {
+    /** The versions that a region serves, is about to serve or may return to, and those with an alias. */
+    public static Set<VersionId> needed(RegistryState state, ModelName model) {
         var needed = new HashSet<VersionId>();
         for (ServingTarget target : state.all(Table.TARGETS, model + "/")) {
             target.canary().ifPresent(canary -> needed.add(canary.version()));
