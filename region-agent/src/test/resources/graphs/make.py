@@ -9,8 +9,8 @@ from onnx.helper import make_node as node, make_tensor_value_info as tensor
 ML = "ai.onnx.ml"
 
 
-def write(name, nodes, inputs, output, **weights):
-    graph = helper.make_graph(nodes, name, inputs, [output], [numpy_helper.from_array(v, k) for k, v in weights.items()])
+def write(name, nodes, inputs, *outputs, **weights):
+    graph = helper.make_graph(nodes, name, inputs, outputs, [numpy_helper.from_array(v, k) for k, v in weights.items()])
     opsets = [helper.make_opsetid("", 17)] + [helper.make_opsetid(domain, 1) for domain in sorted({each.domain for each in nodes} - {""})]
     model = helper.make_model(graph, opset_imports=opsets, ir_version=8)
     onnx.save(model, Path(__file__).with_name(name + ".onnx"))
@@ -85,3 +85,5 @@ write("merged", [node("Reshape", ["x", "one_row"], ["row"]), node("ReduceMean", 
       [tensor("x", T.FLOAT, ["n", "length"])], tensor("y", T.FLOAT, ["n", 1]), one_row=np.array([1, -1]))
 write("masked", [node("Mul", ["x", "z"], ["y"])], [tensor(name, T.FLOAT, ["n", "length"]) for name in "xz"],
       tensor("y", T.FLOAT, ["n", "length"]))
+write("extended", [node("Add", ["x", "z"], ["sum"]), node("Log", ["sum"], ["y"])], [tensor("z", T.FLOAT, ["n", 1]), column],
+      tensor("y", T.FLOAT, ["n", 1]), tensor("sum", T.FLOAT, ["n", 1]))

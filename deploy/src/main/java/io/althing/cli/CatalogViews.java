@@ -150,7 +150,8 @@ final class CatalogViews {
 
     private static void tensors(String kind, JsonNode tensors, PrintWriter out) {
         tensors.forEach(t -> out.println(kind + " " + text(t, "name") + ": " + text(t, "datatype") + " "
-                + t.path("shape")));
+                + t.path("shape") + (t.path("optional").asBoolean() ? ", optional" : "")
+                + (t.has("fill") ? ", filled with " + t.get("fill") : "")));
     }
 
     private static void madeOf(JsonNode lineage, PrintWriter out) {

@@ -12,6 +12,7 @@ import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
 import io.althing.registry.ModelName;
+import io.althing.registry.VersionId;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -92,6 +93,22 @@ final class ModelCommands {
             @Parameters(paramLabel = "NEW_NAME") ModelName to) {
         return cluster.print(CatalogChanges.of(cluster, model).rename(to.value()),
                 (json, out) -> out.println("renamed " + model + " to " + to));
+    }
+
+    @Command(description = {
+            "Copy a version whose inputs or outputs break callers to a new model, so that both are served while callers move over.",
+            "The new model gets the owner, description and tags. No file is uploaded and nothing is rolled out. If interrupted, run it again."})
+    int fork(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
+            @Parameters(paramLabel = "VERSION") VersionId version,
+            @Parameters(paramLabel = "NEW_NAME", description = "what callers of the new interface ask for, such as churn-2") ModelName to)
+            throws InterruptedException {
+        JsonNode copy = new ModelFork(cluster.client("operator"), model, to, cluster::progress).copy(version);
+        return cluster.print(copy, (json, out) -> {
+            out.println("copied " + model + " " + version + " to " + to + ". Next:");
+            out.println("  1. althing rollout start " + to + " " + version);
+            out.println("  2. move each caller to /v2/models/" + to + "/infer");
+            out.println("  3. althing model stop " + model + " --reason 'callers use " + to + "'");
+        });
     }
 
     @Command(description = "Delete a model that no region serves, with its aliases and tags. This cannot be undone. Its rollouts and audit entries stay. If it had a rollout, this takes an admin.")

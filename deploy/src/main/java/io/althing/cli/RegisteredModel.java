@@ -177,7 +177,8 @@ final class RegisteredModel {
             ModelSchema told = declared.map(RegisteredModel::schema).orElse(ModelSchema.UNKNOWN);
             ModelSchema seen = ModelFile.tried(model, version, WholePath.of(file), told, examples);
             JsonNode served = json(
-                    new ModelSchema(asTold(seen.inputs(), told.inputs()), asTold(seen.outputs(), told.outputs())));
+                    new ModelSchema(asTold(seen.withOptionalOf(told).inputs(), told.inputs()),
+                            asTold(seen.outputs(), told.outputs())));
             return new Schemas(declared.orElse(served), served);
         } catch (ModelLoadException e) {
             throw new UserError(ExitCode.USAGE, "no region's gateway can serve " + file + ": " + e.why()

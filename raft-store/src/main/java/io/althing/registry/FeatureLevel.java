@@ -140,7 +140,7 @@ public final class FeatureLevel {
      */
     public static final int FREEZES = 21;
 
-    /** From this level on, there are {@link CatalogCommand}s, and every model and version has its details. */
+    /** From this level on, there are {@link CatalogCommand}s, and every model and version has its details. A canary may add outputs and optional inputs. */
     public static final int CATALOG = 22;
 
     private static final int OF_BUILD = Math.max(CATALOG, CommandRules.newest(Command.class));
@@ -166,14 +166,20 @@ public final class FeatureLevel {
 
     /** The level a command came with. */
     public static int of(Command command) {
-        return CommandRules.since(command);
+        return hasOptionalInput(command) ? CATALOG : CommandRules.since(command);
+    }
+
+    private static boolean hasOptionalInput(Command command) {
+        return command instanceof Command.RegisterVersion version
+                && version.ioSchema().inputs().stream().anyMatch(IoSchema.Tensor::isOptional);
     }
 
     /** Why the command is too early for a cluster at the level; empty if it is not. */
     public static Optional<Rejection> refusal(Command command, int agreed) {
         return of(command) <= agreed
                 ? Optional.empty()
-                : Optional.of(new Rejection.NotNow(RULE, command.getClass().getSimpleName() + " needs feature level "
+                : Optional.of(new Rejection.NotNow(RULE, command.getClass().getSimpleName()
+                        + (hasOptionalInput(command) ? " with an optional input" : "") + " needs feature level "
                         + of(command) + "; the cluster is at " + agreed));
     }
 }

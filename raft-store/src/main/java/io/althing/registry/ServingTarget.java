@@ -12,9 +12,17 @@ import java.util.stream.Stream;
  * @param index log index of the command that set the target; a gateway takes no forward target below the highest it saw
  * @param actual the region's last word on what is served there
  * @param fault what the region cannot serve; kept until it serves something again
+ * @param additions the optional inputs and the outputs that versions have added here since the model was last stopped. Callers may name them
+ *        whichever version answers
  */
 public record ServingTarget(ModelName model, Region region, Optional<VersionId> stable, Optional<CanaryShare> canary,
-        long index, Optional<Actual> actual, Optional<Fault> fault) {
+        long index, Optional<Actual> actual, Optional<Fault> fault, Optional<IoSchema> additions) {
+    /** Of a model whose interface has not changed. */
+    public ServingTarget(ModelName model, Region region, Optional<VersionId> stable, Optional<CanaryShare> canary,
+            long index, Optional<Actual> actual, Optional<Fault> fault) {
+        this(model, region, stable, canary, index, actual, fault, Optional.empty());
+    }
+
     /** Why a version cannot be served, for people. */
     public record Fault(VersionId version, String why) {}
 
@@ -51,7 +59,7 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
 
     /** This target without its canary. */
     public ServingTarget alone() {
-        return new ServingTarget(model, region, stable, Optional.empty(), index, actual, fault);
+        return new ServingTarget(model, region, stable, Optional.empty(), index, actual, fault, additions);
     }
 
     /** Whether the target has the region serve the version to anybody. */
@@ -94,15 +102,19 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
 
     public ServingTarget aimed(Optional<VersionId> newStable, Optional<CanaryShare> newCanary, long atIndex) {
         return new ServingTarget(model, region, newStable, newCanary, atIndex, actual,
-                fault.filter(f -> newStable.isEmpty()));
+                fault.filter(f -> newStable.isEmpty()), additions);
     }
 
     public ServingTarget reported(Actual report) {
         return new ServingTarget(model, region, stable, canary, index, Optional.of(report),
-                fault.filter(f -> report.stable().isEmpty()));
+                fault.filter(f -> report.stable().isEmpty()), additions);
     }
 
     public ServingTarget failing(Fault why) {
-        return new ServingTarget(model, region, stable, canary, index, actual, Optional.of(why));
+        return new ServingTarget(model, region, stable, canary, index, actual, Optional.of(why), additions);
+    }
+
+    public ServingTarget with(Optional<IoSchema> newAdditions) {
+        return new ServingTarget(model, region, stable, canary, index, actual, fault, newAdditions);
     }
 }

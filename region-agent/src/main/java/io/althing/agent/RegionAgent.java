@@ -8,6 +8,7 @@ import io.althing.agent.plan.AgentPlan;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.LocalState;
 import io.althing.agent.plan.Recovery;
+import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RolloutId;
@@ -253,6 +254,7 @@ public final class RegionAgent implements AutoCloseable {
             parts.router().awaitOnly(view.targets().stream().map(ServingTarget::model).collect(Collectors.toSet()));
         }
         for (ServingTarget target : view.targets()) {
+            parts.router().allow(target.model(), target.additions().orElse(IoSchema.EMPTY));
             if (!executor.placed().containsKey(target.model())) {
                 retries.attempt(RouterReadings.learning(target.model()), now,
                         () -> executor.place(parts.router().actual(target.model()), now));

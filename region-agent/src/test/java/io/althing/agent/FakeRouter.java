@@ -1,6 +1,7 @@
 package io.althing.agent;
 
 import io.althing.registry.CanaryShare;
+import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmOverride;
@@ -25,6 +26,7 @@ final class FakeRouter implements TrafficRouter {
     Set<ModelName> expected = Set.of();
     Optional<Set<ModelName>> awaited = Optional.empty();
     List<ArmOverride> testers = List.of();
+    IoSchema allowed = IoSchema.EMPTY;
     private boolean broken;
     private boolean stuck;
     private boolean late;
@@ -167,5 +169,10 @@ final class FakeRouter implements TrafficRouter {
     @Override
     public void close() {
         // nothing to close
+    }
+
+    @Override
+    public void allow(ModelName model, IoSchema additions) {
+        allowed = additions;
     }
 }

@@ -163,12 +163,12 @@ public final class World implements AutoCloseable {
         }
     }
 
-    private static Actor node(Region region) {
+    static Actor node(Region region) {
         return new Actor("node-" + region, Actor.Kind.NODE, Optional.of(region), List.of(Actor.Role.NODE), "token",
                 Optional.empty());
     }
 
-    private static Command version(ModelName model, VersionId id) {
+    static Command.RegisterVersion version(ModelName model, VersionId id) {
         var artifact = new Artifact("model.onnx", "onnx", Blob.of(id.value().getBytes(StandardCharsets.UTF_8)).digest(),
                 2);
         return new Command.RegisterVersion(model, id, "", List.of(artifact),

@@ -52,8 +52,13 @@ public final class ModelPolicies {
             RegionPolicy.Gates now = at(all, choice(state, all, model)).gates();
             RegionPolicy.Gates then = at(all,
                     choice(all, model, other -> other.equals(key) ? value : tag(state, model, other))).gates();
-            return then.approvals() < now.approvals() || admins(then) < admins(now);
+            return laxer(then, now);
         }).map(RegionPolicy::region).toList();
+    }
+
+    /** Whether the gates want fewer approvals than the others, or those of a lesser role. */
+    public static boolean laxer(RegionPolicy.Gates gates, RegionPolicy.Gates others) {
+        return gates.approvals() < others.approvals() || admins(gates) < admins(others);
     }
 
     private static int admins(RegionPolicy.Gates gates) {

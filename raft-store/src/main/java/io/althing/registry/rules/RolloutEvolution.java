@@ -200,7 +200,8 @@ final class RolloutEvolution {
         String key = Table.key(e.model(), e.region());
         ServingTarget before = draft.get(Table.TARGETS, key).orElseGet(() -> new ServingTarget(e.model(), e.region(),
                 Optional.empty(), Optional.empty(), 0, Optional.empty(), Optional.empty()));
-        draft.put(Table.TARGETS, key, before.aimed(e.stable(), e.canary(), at.index()));
+        draft.put(Table.TARGETS, key,
+                before.aimed(e.stable(), e.canary(), at.index()).with(Additions.after(draft, before, e)));
         Leftovers.targetChanged(draft, before, e);
         if (FeatureLevel.agreed(draft) >= FeatureLevel.RULES) {
             e.stable().ifPresent(stable -> Rollbacks.latest(draft, e.model())

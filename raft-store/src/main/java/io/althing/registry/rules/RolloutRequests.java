@@ -5,6 +5,7 @@ import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
@@ -88,7 +89,10 @@ final class RolloutRequests {
         Rollout.Kind kind = served.isEmpty() ? Rollout.Kind.INITIAL : Rollout.Kind.CANARY;
         return refusal(next, command, version, kind)
                 .or(() -> alreadyServed(command, scope, served))
-                .or(() -> incompatible(next, version, served))
+                .or(() -> next.follows(FeatureLevel.CATALOG)
+                        ? served.stream().flatMap(target -> breaking(next.state(), version, target).stream())
+                                .findFirst()
+                        : incompatible(next, version, served))
                 .or(() -> tooFarApart(context, next, command, scope))
                 .orElseGet(() -> accepted(context, command, new Plan(version, scope, kind)));
     }
@@ -234,6 +238,23 @@ final class RolloutRequests {
                 ? Optional.of(DecisionContext.notNow("already-serving",
                         "version '" + command.version() + "' is the stable one in " + scope + " already"))
                 : Optional.empty();
+    }
+
+    private static Optional<Outcome> breaking(RegistryState state, ModelVersion version, ServingTarget target) {
+        VersionId stable = target.stable().orElseThrow();
+        return state.get(Table.VERSIONS, Table.key(target.model(), stable))
+                .flatMap(served -> new InterfaceChange(served.ioSchema(), version.ioSchema()).summary())
+                .map(breaks -> DecisionContext.invalid("ioSchema", version.version(), "differs from that of '" + stable
+                        + "', which " + target.region() + " serves: " + DecisionContext.brief(breaks, 2000) + ". "
+                        + wayOut(state, version.version(), target)));
+    }
+
+    private static String wayOut(RegistryState state, VersionId version, ServingTarget target) {
+        return Retention.waysBack(state, target).contains(version)
+                ? "To return to " + version + ": althing rollback " + target.model() + " --to " + version
+                        + " --reason TEXT"
+                : "To serve both while callers move over: althing model fork " + target.model() + " " + version
+                        + " NEW_NAME";
     }
 
     private static Optional<Outcome> incompatible(DecisionContext context, ModelVersion version,

@@ -1,6 +1,7 @@
 package io.althing.serving.gateway;
 
 import io.althing.registry.CanaryShare;
+import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.oip.BodyRoom;
@@ -185,6 +186,11 @@ public final class Gateway implements TrafficRouter {
     @Override
     public void awaitOnly(Set<ModelName> models) {
         known.retainAll(models.stream().map(ModelName::value).collect(Collectors.toSet()));
+    }
+
+    @Override
+    public void allow(ModelName model, IoSchema additions) {
+        hosting.allow(model, ModelSchema.of(additions));
     }
 
     @Override

@@ -20,6 +20,8 @@ public final class Headers {
     public static final CharSequence ARM = HttpHeaders.createOptimized("althing-arm");
     /** Answered when stable answered for a canary: why, see {@link Fallback}. */
     public static final CharSequence FALLBACK = HttpHeaders.createOptimized("althing-fallback");
+    /** Answered: the request's inputs and outputs that only other versions have, form-encoded and joined by commas. */
+    public static final CharSequence IGNORED = HttpHeaders.createOptimized("althing-ignored");
 
     private Headers() {}
 }

@@ -4,7 +4,6 @@ import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.oip.AnswerRoom;
 import io.althing.serving.oip.BodyRoom;
-import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.InferenceException.Fault;
 import io.althing.serving.oip.ModelSchema;
@@ -12,11 +11,9 @@ import io.althing.serving.oip.OipMessage;
 import io.althing.serving.oip.OipReader;
 import io.althing.serving.oip.OipRequest;
 import io.althing.serving.oip.OipSketch;
-import io.althing.serving.oip.OipWriter;
 import io.althing.serving.oip.OutputCheck;
-import io.althing.serving.oip.Prediction;
+import io.althing.serving.oip.RequestFit;
 import io.althing.serving.oip.RequestMetrics;
-import io.althing.serving.oip.Tensor;
 import io.althing.serving.oip.TensorRoom;
 import io.althing.serving.onnx.ModelLine;
 import io.althing.serving.onnx.NonBlockingModel;
@@ -28,7 +25,6 @@ import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -54,6 +50,7 @@ public final class HostedVersion {
 
     /** Longer requests would hold up an event loop while they are read. */
     private static final int SHORT = 1 << 14;
+    private static final int SHORT_FILLS = 1 << 20;
 
     /** Whoever asks; called in any thread. */
     public interface Caller {
@@ -110,31 +107,39 @@ public final class HostedVersion {
     private final ModelName model;
     private final VersionId version;
     private final LoadedModel loaded;
-    private final OutputCheck check;
+    private final VersionAnswers answers;
     private final ExecutorService threads;
     private final LongSupplier nanoClock;
     private final BodyRoom room;
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CountDownLatch freed = new CountDownLatch(1);
     private final Runs runs;
+    private volatile RequestFit fit;
 
     /** What is asked, for whom, and the room that its answer takes. */
     private record Question(OipMessage message, Duration patience, Caller caller, AnswerRoom room) {
         UpstreamRelay.Answer to(UpstreamRelay relay) throws InferenceException {
             return relay.relay(message, patience, room);
         }
+
+        Question as(RequestFit.Fitted fitted) {
+            return new Question(fitted.message(), patience, caller, room);
+        }
     }
 
     public HostedVersion(ModelName model, VersionId version, LoadedModel loaded, GatewaySettings.Limits limits) {
-        this(model, version, loaded, limits, GatewayParts.Chance.system(), BodyRoom.ofThisProcess());
+        this(model, version, loaded, limits, GatewayParts.Chance.system(), BodyRoom.ofThisProcess(),
+                ModelSchema.UNKNOWN);
     }
 
     HostedVersion(ModelName model, VersionId version, LoadedModel loaded, GatewaySettings.Limits limits,
-            GatewayParts.Chance chance, BodyRoom room) {
+            GatewayParts.Chance chance, BodyRoom room, ModelSchema declared) {
         this.model = model;
         this.version = version;
         this.loaded = loaded;
-        this.check = new OutputCheck(loaded.schema(), loaded.blame());
+        this.fit = new RequestFit(loaded.schema().withOptionalOf(declared), ModelSchema.UNKNOWN);
+        this.answers = new VersionAnswers(model, version, fit.schema(),
+                new OutputCheck(loaded.schema(), loaded.blame()));
         int most = loaded instanceof UpstreamRelay ? limits.upstreamRequests() : limits.threadsPerVersion();
         this.runs = new Runs(most);
         this.threads = chance.workers().of(model + "-" + version, most, limits.queuePerVersion());
@@ -155,7 +160,11 @@ public final class HostedVersion {
     }
 
     ModelSchema schema() {
-        return loaded.schema();
+        return answers.schema();
+    }
+
+    void allow(ModelSchema additions) {
+        fit = new RequestFit(schema(), additions);
     }
 
     /**
@@ -177,8 +186,9 @@ public final class HostedVersion {
             return Admission.CLOSED;
         }
         Optional<ModelLine> line = loaded instanceof NonBlockingModel nonBlocking && message.bytes().length <= SHORT
-                ? nonBlocking.line(loop)
-                : Optional.empty();
+                && fit.mostAdded(message) <= SHORT_FILLS
+                        ? nonBlocking.line(loop)
+                        : Optional.empty();
         if (line.isPresent() && caller.begins()) {
             var own = new AnswerRoom(room);
             ask(line.get(), new Question(message, patience, caller, own), outcome -> {
@@ -241,10 +251,12 @@ public final class HostedVersion {
 
     private void ask(ModelLine line, Question asked, Consumer<Outcome> deliver) {
         try {
-            OipRequest request = read(asked, TensorRoom.unlimited());
+            RequestFit.Fitted fitted = fit.apply(asked.message(), TensorRoom.unlimited());
+            OipRequest request = read(asked.as(fitted), TensorRoom.unlimited());
             line.ask(request.question(), asked.patience(), answer -> {
                 asked.caller().waited(answer.waited());
-                deliver.accept(answered(() -> checked(request, answer.outputs(), asked.room())));
+                deliver.accept(
+                        answered(() -> answers.to(fitted, answers.checked(request, answer.outputs(), asked.room()))));
             });
         } catch (InferenceException e) {
             deliver.accept(new Outcome.Malformed(e.getMessage()));
@@ -280,20 +292,27 @@ public final class HostedVersion {
     }
 
     private Outcome answer(Question asked) {
+        try (var body = new TensorRoom(room, 1)) {
+            RequestFit.Fitted fitted = fit.apply(asked.message(), body);
+            return answers.to(fitted, answerFitted(asked.as(fitted)));
+        } catch (InferenceException e) {
+            return e.fault() == Fault.BUSY ? new Outcome.Busy(e.getMessage()) : new Outcome.Malformed(e.getMessage());
+        }
+    }
+
+    private Outcome answerFitted(Question asked) throws InferenceException {
         // a model's process gets a copy of the values, an upstream the body itself
         try (var tensors = new TensorRoom(room, loaded instanceof UpstreamRelay ? 1 : 2)) {
             OipRequest request = read(asked, tensors);
             return answered(() -> loaded instanceof UpstreamRelay relay
-                    ? relayed(asked.to(relay), request.question())
-                    : checked(request, loaded.infer(request.question(), asked.patience()), asked.room()));
+                    ? answers.relayed(asked.to(relay), request.question())
+                    : answers.checked(request, loaded.infer(request.question(), asked.patience()), asked.room()));
         } catch (InferenceException e) {
             if (loaded instanceof UpstreamRelay relay) {
-                Optional<OipSketch> sketch = OipSketch.of(asked.message(), asked.caller()::named);
-                if (sketch.isPresent()) {
-                    return answered(() -> relayed(asked.to(relay), sketch.get()));
-                }
+                OipSketch sketch = OipSketch.of(asked.message(), asked.caller()::named).orElseThrow(() -> e);
+                return answered(() -> answers.relayed(asked.to(relay), sketch));
             }
-            return e.fault() == Fault.BUSY ? new Outcome.Busy(e.getMessage()) : new Outcome.Malformed(e.getMessage());
+            throw e;
         }
     }
 
@@ -330,35 +349,9 @@ public final class HostedVersion {
         return new Outcome.Failed(500, "the model failed");
     }
 
-    private Outcome checked(OipRequest request, List<Tensor> outputs, AnswerRoom own) throws InferenceException {
-        InferRequest question = request.question();
-        check.require(question, outputs);
-        try {
-            return new Outcome.Answer(OipWriter.response(model, version, request, outputs, own),
-                    Prediction.of(question.inputs(), outputs, loaded.schema()),
-                    RequestMetrics.sight(question.inputs(), outputs, loaded.schema()));
-        } catch (IOException e) {
-            throw new InferenceException(e instanceof AnswerRoom.Full ? Fault.BUSY : Fault.MODEL,
-                    String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    private Outcome relayed(UpstreamRelay.Answer answer, InferRequest question) throws InferenceException {
-        check.require(question, answer.outputs());
-        return new Outcome.Answer(answer.message(), Prediction.of(question.inputs(), answer.outputs(), loaded.schema()),
-                RequestMetrics.sight(question.inputs(), answer.outputs(), loaded.schema()));
-    }
-
-    /** For a request of which this gateway understands the outline only. */
-    private Outcome relayed(UpstreamRelay.Answer answer, OipSketch question) throws InferenceException {
-        question.require(check, answer.outputs());
-        return new Outcome.Answer(answer.message(), question.prediction(answer.outputs(), loaded.schema()),
-                Optional.empty());
-    }
-
     /** Answers recorded requests on the calling thread, one after the other. */
     Rehearsal rehearse(Path recording, Duration patience) throws IOException {
-        return Rehearsal.of(loaded, recording, patience);
+        return Rehearsal.of(loaded, fit, recording, patience);
     }
 
     /** Takes no more requests. The model is freed when the last one has ended, however long that takes. */

@@ -12,6 +12,7 @@ import io.althing.serving.runtime.ModelRuntime;
 import io.althing.serving.runtime.WantedVersion;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +28,8 @@ final class Hosting {
     private final GatewaySettings settings;
     private final GatewayParts.Chance chance;
     private final Map<String, Map<String, HostedVersion>> models = new ConcurrentHashMap<>();
+    /** Guarded by {@link #models}. */
+    private final Map<ModelName, ModelSchema> additions = new HashMap<>();
     private final BodyRoom room = BodyRoom.ofThisProcess();
     private final LoadingOrder order = new LoadingOrder();
     private volatile boolean closed;
@@ -58,10 +61,19 @@ final class Hosting {
                 loaded.close();
                 return;
             }
-            models.computeIfAbsent(model.value(), name -> new ConcurrentHashMap<>()).put(version.value(),
-                    new HostedVersion(model, version, loaded, settings.limits(), chance, room));
+            var hosted = new HostedVersion(model, version, loaded, settings.limits(), chance, room, declared);
+            hosted.allow(additions.getOrDefault(model, ModelSchema.UNKNOWN));
+            models.computeIfAbsent(model.value(), name -> new ConcurrentHashMap<>()).put(version.value(), hosted);
         }
         LOG.info("version {} of model {} is loaded and ready", version, model);
+    }
+
+    void allow(ModelName model, ModelSchema added) {
+        synchronized (models) {
+            if (!added.equals(additions.put(model, added))) {
+                versions(model.value()).forEach(hosted -> hosted.allow(added));
+            }
+        }
     }
 
     /** Takes a version out of the table, so that nobody finds it any more; the caller closes it. */

@@ -11,15 +11,19 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.files.EditedText;
 import io.althing.serving.oip.AnswerRoom;
+import io.althing.serving.oip.BodyRoom;
 import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.LabelMatch;
+import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.OipMessage;
 import io.althing.serving.oip.OipReader;
 import io.althing.serving.oip.OipSketch;
 import io.althing.serving.oip.OutputCheck;
 import io.althing.serving.oip.Prediction;
+import io.althing.serving.oip.RequestFit;
 import io.althing.serving.oip.Tensor;
+import io.althing.serving.oip.TensorRoom;
 import io.althing.serving.runtime.BusyServer;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.UpstreamRelay;
@@ -57,6 +61,10 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
     }
 
     public static Rehearsal of(LoadedModel model, Path recording, Duration patience) throws IOException {
+        return of(model, new RequestFit(model.schema(), ModelSchema.UNKNOWN), recording, patience);
+    }
+
+    static Rehearsal of(LoadedModel model, RequestFit fit, Path recording, Duration patience) throws IOException {
         long labelled = 0;
         long right = 0;
         long incomparable = 0;
@@ -71,7 +79,7 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
                 }
                 ObjectNode recorded = recorded(line, number);
                 Optional<String> label = label(Optional.ofNullable(recorded.remove(LABEL)), number);
-                Asked asked = ask(model, recorded, number, patience);
+                Asked asked = ask(model, fitted(fit, recorded, number), number, patience);
                 Optional<Optional<String>> answer = asked.answer();
                 (answer.isPresent() ? answers : failures).add(asked.nanos() / 1_000);
                 Optional<LabelMatch> match = label.map(known -> answer
@@ -107,6 +115,16 @@ public record Rehearsal(long requests, long errors, long labelled, long right, l
         }
         throw faulty(number, "has no inputs; write one request of the Open Inference Protocol a line, with its label"
                 + " beside the inputs", null);
+    }
+
+    private static ObjectNode fitted(RequestFit fit, ObjectNode recorded, int number) throws IOException {
+        try (var room = new TensorRoom(BodyRoom.ofThisProcess(), 1)) {
+            OipMessage message = OipMessage.json(JSON.writeValueAsBytes(recorded));
+            OipMessage fitted = fit.apply(message, room).message();
+            return fitted.equals(message) ? recorded : (ObjectNode) JSON.readTree(fitted.bytes());
+        } catch (InferenceException e) {
+            throw faulty(number, "cannot be asked: " + e.getMessage(), e);
+        }
     }
 
     /** The right answer, if the line tells it. */

@@ -34,7 +34,7 @@ final class RouteBuilder {
                     ? Optional.empty()
                     : Optional.of("version '" + share.version() + "' of model '" + model + "' cannot stand in for '"
                             + wanted.stable().get() + "': " + String.join("; ", faults)
-                            + ". Register the changed interface as a model of its own");
+                            + ". To serve both: althing model fork " + model + " " + share.version() + " NEW_NAME");
         });
     }
 

@@ -107,12 +107,7 @@ public final class InputCheck {
             throw fault("input '" + spec.name() + "' must be " + spec.datatype() + ", not " + tensor.datatype());
         }
         long[] shape = tensor.shape();
-        boolean fits = shape.length == spec.shape().size();
-        for (int i = 0; fits && i < shape.length; i++) {
-            long expected = spec.shape().get(i);
-            fits = expected == -1 ? i == 0 || shape[i] > 0 : expected == shape[i];
-        }
-        if (!fits) {
+        if (!spec.takes(shape)) {
             throw fault("input '" + spec.name() + "' must have shape " + spec.shape()
                     + " (-1: any length; only the first may be 0), not "
                     + Arrays.toString(shape));

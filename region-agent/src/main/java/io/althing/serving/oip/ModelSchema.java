@@ -1,9 +1,12 @@
 package io.althing.serving.oip;
 
+import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** What a model reads and writes: its named tensors. */
 public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
@@ -21,13 +24,33 @@ public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
     }
 
     private static List<TensorSpec> specs(List<IoSchema.Tensor> tensors) {
-        return tensors.stream().map(tensor -> new TensorSpec(tensor.name(), tensor.datatype(), tensor.shape()))
-                .toList();
+        return tensors.stream().map(tensor -> new TensorSpec(tensor.name(), tensor.datatype(), tensor.shape(),
+                tensor.isOptional(), tensor.fill())).toList();
+    }
+
+    /** With those inputs optional that were declared so. They come last, so that versions are compared by the same first input. */
+    public ModelSchema withOptionalOf(ModelSchema declared) {
+        return new ModelSchema(inputs.stream()
+                .map(own -> named(own.name(), declared.inputs).filter(TensorSpec::optional)
+                        .map(told -> optional(own, told)).orElse(own))
+                .sorted(Comparator.comparing(TensorSpec::optional)).toList(), outputs);
+    }
+
+    private static TensorSpec optional(TensorSpec own, TensorSpec told) {
+        List<Long> shape = IntStream.range(0, own.shape().size())
+                .mapToObj(i -> (i > 0 && own.shape().get(i) == -1 ? told : own).shape().get(i)).toList();
+        return new TensorSpec(own.name(), own.datatype(), shape, true, told.fill());
+    }
+
+    private IoSchema outputsOnly() {
+        return new IoSchema(List.of(), outputs.stream()
+                .map(output -> new IoSchema.Tensor(output.name(), output.datatype(), output.shape())).toList());
     }
 
     /**
      * Why a canary cannot stand in for this, the stable version: every request that stable answers the canary must answer
-     * with the same outputs. The order of tensors does not matter, and the canary may leave open a length of an input that stable fixes,
+     * with the same outputs. It may add outputs and optional inputs.
+     * The order of tensors does not matter, and the canary may leave open a length of an input that stable fixes,
      * and fix one of an output that stable leaves open. Where one of them does not tell what it reads, or writes, there is nothing to compare.
      *
      * @return one sentence a fault, in the order inputs then outputs; empty if the two are compatible
@@ -36,6 +59,7 @@ public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
         List<String> faults = new ArrayList<>();
         compare("input", inputs, candidate.inputs, faults);
         compare("output", outputs, candidate.outputs, faults);
+        new InterfaceChange(outputsOnly(), candidate.outputsOnly()).displacement().ifPresent(faults::add);
         return List.copyOf(faults);
     }
 
@@ -96,7 +120,7 @@ public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
             }
         }
         for (TensorSpec extra : candidate) {
-            if (named(extra.name(), stable).isEmpty()) {
+            if (side.equals("input") && !extra.optional() && named(extra.name(), stable).isEmpty()) {
                 faults.add(side + " '" + extra.name() + "' is in the candidate only");
             }
         }

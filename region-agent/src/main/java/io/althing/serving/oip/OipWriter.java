@@ -165,6 +165,9 @@ public final class OipWriter {
             json.writeFieldName("shape");
             long[] shape = spec.shape().stream().mapToLong(Long::longValue).toArray();
             json.writeArray(shape, 0, shape.length);
+            if (spec.optional()) {
+                switchOn(json, "optional");
+            }
             json.writeEndObject();
         }
         json.writeEndArray();

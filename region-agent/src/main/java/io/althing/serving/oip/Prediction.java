@@ -1,5 +1,6 @@
 package io.althing.serving.oip;
 
+import io.althing.registry.IoSchema;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,6 @@ public final class Prediction {
     /** A fraction as {@link Double#toString} writes it. */
     private static final Pattern SCORE = Pattern.compile("-?\\d+\\.\\d+(E-?\\d+)?");
     private static final double NEAR = 0.001;
-    private static final Pattern CLASSES = Pattern.compile("(?i)label|class");
 
     private Prediction() {}
 
@@ -43,22 +43,11 @@ public final class Prediction {
     private static TensorSpec decisive(List<TensorSpec> outputs) {
         for (int i = 0; i < outputs.size(); i++) {
             TensorSpec spec = outputs.get(i);
-            if (holdsClasses(spec) && (i == 0 || CLASSES.matcher(spec.name()).find())) {
+            if (IoSchema.isClass(i, spec.name(), spec.datatype(), spec.shape())) {
                 return spec;
             }
         }
         return outputs.getFirst();
-    }
-
-    private static boolean holdsClasses(TensorSpec spec) {
-        List<Long> shape = spec.shape();
-        return !spec.datatype().startsWith("FP") && !spec.datatype().startsWith("BF") && !(quantized(spec.datatype())
-                && (shape.stream().anyMatch(length -> length > 1) || shape.lastIndexOf(-1L) > 0));
-    }
-
-    /** Quantized models give their scores in 8 bits. Several wider numbers are ids, such as those of the best classes. */
-    private static boolean quantized(String datatype) {
-        return datatype.equals(Datatype.UINT8.name()) || datatype.equals(Datatype.INT8.name());
     }
 
     /** Whether two predictions say the same: one class, probabilities on one side of the threshold, or other scores that are near each other. */
@@ -92,7 +81,7 @@ public final class Prediction {
             case Tensor.Doubles doubles -> largest(doubles.size(), i -> doubles.values()[i]);
             case Tensor.Longs longs when longs.size() == 1 -> Optional.of("" + longs.at(0));
             case Tensor.Longs longs ->
-                quantized(longs.datatype()) ? largest(longs.size(), longs::at) : Optional.empty();
+                IoSchema.quantized(longs.datatype()) ? largest(longs.size(), longs::at) : Optional.empty();
             case Tensor.Texts texts -> texts.size() == 1 && !texts.values()[0].equals(BinaryTensors.NO_TEXT)
                     ? Optional.of(LabelMatch.brief(texts.values()[0]))
                     : Optional.empty();

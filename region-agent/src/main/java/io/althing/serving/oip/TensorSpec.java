@@ -1,6 +1,7 @@
 package io.althing.serving.oip;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One tensor a model reads or writes, in the words of the Open Inference Protocol, version 2.
@@ -8,8 +9,10 @@ import java.util.List;
  * @param name the tensor's name in the model
  * @param datatype such as {@code FP32} or {@code INT64}
  * @param shape the length of each dimension, -1 where it varies
+ * @param optional whether callers may leave this input out
+ * @param fill what the model then gets in each element
  */
-public record TensorSpec(String name, String datatype, List<Long> shape) {
+public record TensorSpec(String name, String datatype, List<Long> shape, boolean optional, Optional<String> fill) {
     /** @throws IllegalArgumentException if the name or datatype is empty, or a length is below -1 */
     public TensorSpec {
         shape = List.copyOf(shape);
@@ -20,6 +23,21 @@ public record TensorSpec(String name, String datatype, List<Long> shape) {
             throw new IllegalArgumentException(
                     "tensor '" + name + "': a dimension is a length or -1 where it varies, not " + shape);
         }
+    }
+
+    /** An output, or a required input. */
+    public TensorSpec(String name, String datatype, List<Long> shape) {
+        this(name, datatype, shape, false, Optional.empty());
+    }
+
+    /** Whether an input may have these lengths. Only its rows may be none. */
+    boolean takes(long[] lengths) {
+        boolean fits = lengths.length == shape.size();
+        for (int i = 0; fits && i < lengths.length; i++) {
+            long expected = shape.get(i);
+            fits = expected == -1 ? i == 0 || lengths[i] > 0 : expected == lengths[i];
+        }
+        return fits;
     }
 
     @Override

@@ -62,6 +62,11 @@ final class TensorBytes {
             for (long length : spec.shape()) {
                 out.writeLong(length);
             }
+            out.writeBoolean(spec.optional());
+            out.writeBoolean(spec.fill().isPresent());
+            if (spec.fill().isPresent()) {
+                text(out, spec.fill().get());
+            }
         }
     }
 
@@ -130,7 +135,9 @@ final class TensorBytes {
             for (int dimensions = in.getInt(); dimensions > 0; dimensions--) {
                 shape.add(in.getLong());
             }
-            specs.add(new TensorSpec(name, datatype, shape));
+            boolean optional = in.get() != 0;
+            Optional<String> fill = in.get() != 0 ? Optional.of(text(in)) : Optional.empty();
+            specs.add(new TensorSpec(name, datatype, shape, optional, fill));
         }
         return specs;
     }

@@ -1,5 +1,6 @@
 package io.althing.serving.route;
 
+import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import java.util.List;
 import java.util.Optional;
@@ -42,6 +43,9 @@ public interface TrafficRouter extends AutoCloseable {
     default boolean place(ModelName model, List<ArmOverride> testers) {
         return testers.isEmpty();
     }
+
+    /** Names the optional inputs and the outputs that callers may use although a version lacks them; replaces the model's earlier ones. */
+    default void allow(ModelName model, IoSchema additions) {}
 
     /** Names the models that the region serves, before they are loaded here; replaces the earlier set. */
     default void expect(Set<ModelName> models) {}

@@ -25,6 +25,10 @@ public final class Loading {
                 throw new ModelLoadException(wanted.model(), wanted.version(), "its ioSchema is not that of its model: "
                         + String.join("; ", differences) + ". Register a new version with the model's own tensors");
             }
+            Optional<String> needed = OptionalInputs.fault(loaded, wanted.declared(), patience);
+            if (needed.isPresent()) {
+                throw new ModelLoadException(wanted.model(), wanted.version(), needed.get());
+            }
             loaded.warm(wanted.declared(), patience);
             if (examples.isPresent()) {
                 compare(loaded, wanted, examples.get());

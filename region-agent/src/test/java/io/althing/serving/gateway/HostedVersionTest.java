@@ -118,7 +118,7 @@ class HostedVersionTest {
             return new HostedVersion(new ModelName("digits"), new VersionId("v1"), this,
                     Gateways.settings(Duration.ofSeconds(1)).limits().withUpstreamRequests(1),
                     new GatewayParts.Chance(system.requestIds(), clock::get, system.workers()),
-                    BodyRoom.ofThisProcess());
+                    BodyRoom.ofThisProcess(), ModelSchema.UNKNOWN);
         }
 
         /** Works on one request; what becomes of another that comes meanwhile, and whose caller does not stay. */
@@ -244,7 +244,7 @@ class HostedVersionTest {
             var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"), this,
                     new GatewaySettings.Limits(1, 1, 64, 100_000),
                     new GatewayParts.Chance(system.requestIds(), clock::get, system.workers()),
-                    BodyRoom.ofThisProcess());
+                    BodyRoom.ofThisProcess(), ModelSchema.UNKNOWN);
             ask(hosted, outcome -> {});
             begun.acquire();
             ask(hosted, queued);
@@ -376,7 +376,8 @@ class HostedVersionTest {
                             Optional.empty()))) {
                 var room = new BodyRoom(400_000);
                 var hosted = new HostedVersion(new ModelName("digits"), new VersionId("v1"), model,
-                        Gateways.settings(Duration.ofSeconds(1)).limits(), GatewayParts.Chance.system(), room);
+                        Gateways.settings(Duration.ofSeconds(1)).limits(), GatewayParts.Chance.system(), room,
+                        ModelSchema.UNKNOWN);
 
                 Asker first = Asker.of(hosted);
                 assertThat(first.outcomes.take()).isInstanceOf(HostedVersion.Outcome.Answer.class);

@@ -24,8 +24,7 @@ class ModelSchemaTest {
 
         assertThat(STABLE.faultsOf(candidate)).containsExactly(
                 "input 'image' is image FP32[-1, 64] in stable but image INT64[-1, 64] in the candidate",
-                "input 'scores' is in the candidate only", "output 'scores' is missing from the candidate",
-                "output 'label' is in the candidate only");
+                "input 'scores' is in the candidate only", "output 'scores' is missing from the candidate");
     }
 
     @Test

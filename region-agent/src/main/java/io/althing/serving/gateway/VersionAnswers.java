@@ -1,0 +1,85 @@
+package io.althing.serving.gateway;
+
+import io.althing.registry.ModelName;
+import io.althing.registry.VersionId;
+import io.althing.serving.gateway.HostedVersion.Outcome;
+import io.althing.serving.oip.AnswerRoom;
+import io.althing.serving.oip.InferRequest;
+import io.althing.serving.oip.InferenceException;
+import io.althing.serving.oip.InferenceException.Fault;
+import io.althing.serving.oip.ModelSchema;
+import io.althing.serving.oip.OipMessage;
+import io.althing.serving.oip.OipRequest;
+import io.althing.serving.oip.OipSketch;
+import io.althing.serving.oip.OipWriter;
+import io.althing.serving.oip.OutputCheck;
+import io.althing.serving.oip.Prediction;
+import io.althing.serving.oip.RequestFit;
+import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.oip.Tensor;
+import io.althing.serving.runtime.UpstreamRelay;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+
+/** Checks what a version has computed, and makes the caller's answer of it. */
+record VersionAnswers(ModelName model, VersionId version, ModelSchema schema, OutputCheck check) {
+    Outcome checked(OipRequest request, List<Tensor> outputs, AnswerRoom own) throws InferenceException {
+        InferRequest question = request.question();
+        check.require(question, outputs);
+        try {
+            return new Outcome.Answer(OipWriter.response(model, version, request, outputs, own),
+                    Prediction.of(question.inputs(), outputs, schema),
+                    RequestMetrics.sight(question.inputs(), outputs, schema));
+        } catch (IOException e) {
+            throw new InferenceException(e instanceof AnswerRoom.Full ? Fault.BUSY : Fault.MODEL,
+                    String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    Outcome relayed(UpstreamRelay.Answer answer, InferRequest question) throws InferenceException {
+        check.require(question, answer.outputs());
+        return new Outcome.Answer(answer.message(), Prediction.of(question.inputs(), answer.outputs(), schema),
+                RequestMetrics.sight(question.inputs(), answer.outputs(), schema));
+    }
+
+    /** For a request of which this gateway understands the outline only. */
+    Outcome relayed(UpstreamRelay.Answer answer, OipSketch question) throws InferenceException {
+        question.require(check, answer.outputs());
+        return new Outcome.Answer(answer.message(), question.prediction(answer.outputs(), schema),
+                Optional.empty());
+    }
+
+    /** Tells the caller what the version has ignored. */
+    Outcome to(RequestFit.Fitted request, Outcome outcome) {
+        if (request.ignored().isEmpty() || !(outcome instanceof Outcome.Answer given)) {
+            return outcome;
+        }
+        Outcome.Answer answer = request.wantsNothing() ? emptied(given, request.id()) : given;
+        OipMessage message = answer.message();
+        var headers = new HashMap<>(message.headers());
+        headers.put(Headers.IGNORED.toString(), List.of(request.ignored().stream()
+                .map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8)).collect(Collectors.joining(","))));
+        return new Outcome.Answer(new OipMessage(message.bytes(), message.jsonLength(), headers, message.query()),
+                answer.prediction(), answer.sight());
+    }
+
+    /** The version that has the wanted outputs gives no prediction and no score with them, so this one must not either. */
+    private Outcome.Answer emptied(Outcome.Answer answer, Optional<String> id) {
+        var request = new OipRequest(new InferRequest(id, List.of(), List.of()), false, Map.of());
+        try (AnswerRoom room = AnswerRoom.alone()) {
+            return new Outcome.Answer(OipWriter.response(model, version, request, List.of(), room), Optional.empty(),
+                    answer.sight().map(seen -> new RequestMetrics.Sight(seen.input(), seen.sentAs(), seen.features(),
+                            OptionalDouble.empty())));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
