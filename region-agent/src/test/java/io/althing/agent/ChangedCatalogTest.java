@@ -62,7 +62,8 @@ class ChangedCatalogTest {
     private void stopAnd(Command removal) {
         rolledOut(DIGITS, V3, Rollout.State.RECOVERED);
         world.does(ADMIN, new Command.StopServing(DIGITS, List.of(), "unused"));
-        world.until("the stop is confirmed", () -> world.asks(ADMIN, Optional.empty(), removal));
+        world.passes(2000);
+        world.does(ADMIN, removal);
     }
 
     private void restart() {

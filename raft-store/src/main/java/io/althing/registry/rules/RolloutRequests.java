@@ -251,7 +251,8 @@ final class RolloutRequests {
 
     private static String wayOut(RegistryState state, VersionId version, ServingTarget target) {
         return Retention.waysBack(state, target).contains(version)
-                ? "To return to " + version + ": althing rollback " + target.model() + " --to " + version
+                ? "To return to " + version + ": althing rollback " + target.model() + " "
+                        + target.stable().orElseThrow() + " --to " + version
                         + " --reason TEXT"
                 : "To serve both while callers move over: althing model fork " + target.model() + " " + version
                         + " NEW_NAME";
