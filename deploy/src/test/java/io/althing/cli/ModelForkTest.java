@@ -33,7 +33,7 @@ class ModelForkTest extends PolicyCommandsSetUp {
                 + usual.replace("spec:", "spec:\n  selector: " + selector).replace("count: 1", "count: 2"));
         isActive(new ActivePolicies(1, global(),
                 List.of(((PolicyFile.Result.ForRegion) PolicyFile.read(file)).policy())));
-        return ask("model", "fork", "digits", "v2", "digits-2");
+        return ask("model", "fork", "digits", "v2", "digits-2", "--token", "t");
     }
 
     private List<String> changes() {

@@ -35,7 +35,7 @@ final class Callers {
                 Optional.empty(), Optional.of(limits));
     }
 
-    private static Actor person(String id, Role... roles) {
+    static Actor person(String id, Role... roles) {
         return new Actor(id, Kind.PERSON, Optional.empty(), List.of(roles), "token", Optional.empty());
     }
 

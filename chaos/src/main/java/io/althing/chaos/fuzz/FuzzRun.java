@@ -6,10 +6,12 @@ import io.althing.chaos.sim.time.Dice;
 import io.althing.chaos.sim.time.SimClock;
 import io.althing.codec.Codecs;
 import io.althing.codec.MalformedMessage;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;
+import io.althing.registry.RegistryState;
 import io.althing.store.LogRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,12 +20,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** All that is asked of one registry from its beginning on, decided by a seed. One thread. */
 final class FuzzRun {
     private static final int COMMANDS = 400;
     private static final int LONG = 1_500;
     private static final double WEEKS = 0.6;
+    private static final double TIDIED = 0.3;
     private static final double STORED = 0.02;
     /** So many commands are enough for everybody to come to rest. */
     private static final int PATIENCE = 3_000;
@@ -104,6 +108,7 @@ final class FuzzRun {
                 now = now.plus(dice.chance(0.002) ? Duration.ofHours(dice.below(100)) : pace);
                 send(replicas, signed(story.next(replicas.state())));
             }
+            tidy(replicas, story::next);
             settle(replicas, story);
         } else {
             moments(replicas);
@@ -128,6 +133,7 @@ final class FuzzRun {
             now = now.plus(pace);
             send(replicas, crowded ? signed(story.next(replicas.state())) : asked(story.next(replicas.state())));
         }
+        tidy(replicas, story::next);
         forAnother(replicas);
         withIdsThatMeet(replicas);
         int quiet = dice.chance(0.01) ? 2_000 : 30;
@@ -135,6 +141,29 @@ final class FuzzRun {
             now = now.plus(pace);
             send(replicas, FuzzStory.tick());
         }
+    }
+
+    /** Some stories go on while people delete and rename. */
+    private void tidy(Judge replicas, Function<RegistryState, Ask> story) {
+        Dice own = dice.of("tidying");
+        var people = new Tidying(own);
+        for (int left = own.chance(TIDIED) ? COMMANDS : 0; left > 0; left--) {
+            now = now.plus(pace);
+            send(replicas, asked(people.next(replicas.state()).orElseGet(() -> story.apply(replicas.state()))));
+        }
+    }
+
+    private boolean apply(Judge replicas, Sent one) {
+        if (!(one.proposal().command() instanceof CatalogCommand command)) {
+            return replicas.apply(one);
+        }
+        var before = Tidying.waysBack(replicas.state());
+        boolean accepted = replicas.apply(one);
+        if (!Tidying.waysBack(replicas.state()).equals(before)) {
+            found("the-way-back-stays-registered",
+                    command.getClass().getSimpleName() + " changes where a rollback leads");
+        }
+        return accepted;
     }
 
     /** A service sends its last request for a person once more, with the same id, for somebody else. */
@@ -160,7 +189,7 @@ final class FuzzRun {
         commands.forEach(one -> {
             life.sent.add(one);
             life.now = one.record().stamp();
-            replicas.apply(one);
+            life.apply(replicas, one);
         });
         if (promise.equals(Rest.NAME)) {
             life.settle(replicas, new Weeks(life.dice.of("weeks")));
@@ -246,7 +275,7 @@ final class FuzzRun {
         }
         var one = new Sent(proposal, new LogRecord(nextIndex(), now, payload));
         sent.add(one);
-        if (!replicas.apply(one)) {
+        if (!apply(replicas, one)) {
             refused.add(one);
         }
     }

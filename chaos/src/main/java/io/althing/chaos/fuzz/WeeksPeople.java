@@ -99,8 +99,15 @@ final class WeeksPeople {
         List<ModelVersion> versions = state.all(Table.VERSIONS, model + "/");
         VersionId newest = versions.getLast().version();
         return Optional.of(Ask.of(Callers.PEOPLE.getFirst(), latest.filter(r -> r.version().equals(newest)).isPresent()
-                ? Papers.version(model, new VersionId("v" + (versions.size() + 1)))
+                ? Papers.version(model, unused(state, model))
                 : new Command.RequestRollout(id(), model, newest, List.of(), "")));
+    }
+
+    private static VersionId unused(RegistryState state, ModelName model) {
+        return Stream.iterate(1, number -> number + 1).map(number -> new VersionId("v" + number))
+                .filter(name -> state.get(Table.VERSIONS, Table.key(model, name)).isEmpty()
+                        && state.get(Table.FORMER_VERSIONS, Table.key(model, name)).isEmpty())
+                .findFirst().orElseThrow();
     }
 
     private RolloutId id() {
@@ -170,7 +177,7 @@ final class WeeksPeople {
         int versions = state.all(Table.VERSIONS, model + "/").size();
         return versions == 0
                 || (!undisturbed(state, model) && (versions < 2 || (versions < VERSIONS && dice.chance(0.01))))
-                        ? Optional.of(Papers.version(model, new VersionId("v" + (versions + 1))))
+                        ? Optional.of(Papers.version(model, unused(state, model)))
                         : Optional.empty();
     }
 

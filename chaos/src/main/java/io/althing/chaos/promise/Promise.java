@@ -22,7 +22,7 @@ public interface Promise {
                 new VotesAreCounted(), new NobodyDecidesAlone(), new OthersApprove(), new NothingWaitsForNobody(),
                 new RolledBackServesNobody(), new NoStepWhileHalted(), new PoliciesNeedVotes(),
                 new TriedBeforeTraffic(), new WindowsHold(), new FreezesHold(), new LockstepHolds(),
-                new SomebodyIsAwaited());
+                new SomebodyIsAwaited(), new NeededVersionsStay());
     }
 
     /** Those of {@link #always}, and those that need every command and tick of a log in which nobody tampers with commands. */
