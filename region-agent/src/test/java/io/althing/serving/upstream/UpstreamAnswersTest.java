@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.registry.IoSchema;
 import io.althing.serving.gateway.UpstreamSetUp;
 import io.althing.serving.oip.AnswerRoom;
 import io.althing.serving.oip.BodyRoom;
@@ -19,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -305,5 +307,16 @@ class UpstreamAnswersTest extends UpstreamSetUp {
     void the_server_is_told_not_to_compress_its_answer() throws Exception {
         assertThat(ask("", "ann", ROW)).startsWith("HTTP/1.1 200");
         assertThat(codings).isEqualTo("identity");
+    }
+
+    @Test
+    void the_server_does_not_get_an_input_that_only_another_version_has() throws Exception {
+        gateway.allow(DIGITS, new IoSchema(
+                List.of(new IoSchema.Tensor("z", "FP32", List.of(1L), Optional.of(true), Optional.empty())),
+                List.of()));
+        needed = ROW.replace('\'', '"');
+
+        assertThat(ask("", "ann", ROW.replace("[{", "[{'name':'z','datatype':'FP32','shape':[1],'data':[2]},{")))
+                .startsWith("HTTP/1.1 200").contains("althing-ignored: z");
     }
 }
