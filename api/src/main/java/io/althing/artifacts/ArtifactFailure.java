@@ -1,6 +1,6 @@
 package io.althing.artifacts;
 
-/** Why bytes were not taken in; nothing of them is kept. The message says what to do. Expected, so without a stack trace. */
+/** Why bytes were not taken in. The message says what to do. Expected, so without a stack trace. */
 public final class ArtifactFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,9 @@ public final class ArtifactFailure extends RuntimeException {
         /** More bytes than this node takes. */
         TOO_LARGE,
         /** The disk is full, or would be. */
-        DISK_FULL
+        DISK_FULL,
+        /** The bytes do not continue those that came before, or a later upload has taken over. */
+        WRONG_OFFSET
     }
 
     private final Reason reason;

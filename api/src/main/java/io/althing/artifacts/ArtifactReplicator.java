@@ -59,7 +59,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     private final Wake rounds = new Wake();
     private final Wake arrivals = new Wake();
     private final RegistryStore.Registration registration;
-    private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    private final Threads threads = new Threads();
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
     private final Plan plan;
     private final Queue<Span> unread = new ConcurrentLinkedQueue<>();
@@ -110,11 +110,11 @@ public final class ArtifactReplicator implements AutoCloseable {
         }));
         this.told = registry.audit().size();
         this.registration = registry.onApplied(this::applied);
-        start("artifact-watch", this::watch);
+        threads.start("artifact-watch", this::watch);
 
         // reading files never parks a virtual thread, and on one processor no other would run: no webhook, no cosigning
-        start(Thread.ofPlatform().daemon().name("artifact-patrol"), () -> patrol(store));
-        start(Thread.ofPlatform().daemon().name("artifact-scrub"),
+        threads.start(Thread.ofPlatform().daemon().name("artifact-patrol"), () -> patrol(store));
+        threads.start(Thread.ofPlatform().daemon().name("artifact-scrub"),
                 () -> scrub(new Scrub(store, InstantSource.system(), this::lookAgain)));
     }
 
@@ -249,7 +249,7 @@ public final class ArtifactReplicator implements AutoCloseable {
     private void tryOnce(Job job) throws InterruptedException {
         all.set(true);
         singleTries.acquire();
-        start("artifact-" + job.name(), () -> {
+        threads.start("artifact-" + job.name(), () -> {
             try {
                 job.fetch().make(() -> {});
             } catch (IOException | RuntimeException e) {
@@ -348,7 +348,7 @@ public final class ArtifactReplicator implements AutoCloseable {
 
     private void see(String what, Attempt attempt) {
         if (underWay.add(what)) {
-            start("artifact-" + what, () -> {
+            threads.start("artifact-" + what, () -> {
                 try {
                     persist(attempt);
                 } finally {
@@ -379,31 +379,9 @@ public final class ArtifactReplicator implements AutoCloseable {
         return twice.compareTo(plan.longest()) < 0 ? twice : plan.longest();
     }
 
-    private interface Work {
-        void run() throws InterruptedException;
-    }
-
-    private void start(String name, Work work) {
-        start(Thread.ofVirtual().name(name), work);
-    }
-
-    private void start(Thread.Builder builder, Work work) {
-        Thread thread = builder.unstarted(() -> {
-            try {
-                work.run();
-            } catch (InterruptedException stopped) {
-                LOG.debug("{} was told to stop", Thread.currentThread().getName());
-            } finally {
-                threads.remove(Thread.currentThread());
-            }
-        });
-        threads.add(thread);
-        thread.start();
-    }
-
     @Override
     public void close() {
         registration.close();
-        threads.forEach(Thread::interrupt);
+        threads.stop();
     }
 }

@@ -79,7 +79,7 @@ final class ArtifactSources {
             other.await();
         }
         try {
-            return store.size(artifact.digest()).isPresent() || fetchAlone(store, artifact, idle);
+            return store.isOnDisk(artifact.digest()) || fetchAlone(store, artifact, idle);
         } finally {
             fetching.remove(artifact.digest());
             mine.countDown();
@@ -152,11 +152,22 @@ final class ArtifactSources {
     private boolean fetch(ArtifactStore store, Artifact artifact, URI source, Patience patience)
             throws IOException, InterruptedException, ExecutionException, TimeoutException {
         Sha256 digest = artifact.digest();
-        try (Upload upload = store.begin(digest, 0)) {
-            var request = sources.request(source.resolve("/v1/artifacts/" + digest)).GET().build();
-            var answer = client.sendAsync(request, head -> {
+        try (Upload upload = store.incoming().resume(store, digest, Upload.Kind.FROM_NODE)) {
+            var request = sources.request(source.resolve("/v1/artifacts/" + digest));
+            long offset = upload.offset();
+            if (offset > 0) {
+                request.header("Range", "bytes=" + offset + "-");
+            }
+            var answer = client.sendAsync(request.build(), head -> {
                 patience.begun();
-                if (head.statusCode() != 200) {
+                if (head.statusCode() == 416) {
+                    // all bytes had come; the digest tells whether they are the right ones
+                    return HttpResponse.BodySubscribers.replacing(true);
+                } else if (head.statusCode() == 206) {
+                    LOG.info("Resuming artifact {} at byte {} from {}", digest, offset, source);
+                } else if (head.statusCode() == 200) {
+                    restart(upload);
+                } else {
                     notGiven(artifact, source, head.statusCode());
                     return HttpResponse.BodySubscribers.replacing(false);
                 }
@@ -173,6 +184,14 @@ final class ArtifactSources {
             }
             upload.commit();
             return true;
+        }
+    }
+
+    private static void restart(Upload upload) {
+        try {
+            upload.rewind(0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

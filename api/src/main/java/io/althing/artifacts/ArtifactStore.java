@@ -1,7 +1,6 @@
 package io.althing.artifacts;
 
 import io.althing.files.DurableFiles;
-import io.althing.files.Trees;
 import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,6 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.DigestInputStream;
 import java.time.Duration;
@@ -25,12 +25,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Artifacts of this node, one file each, named by the SHA-256 of its bytes: {@code DIR/<sha256>}. A file under its name is whole,
- * verified and on disk; what is still coming in lies under {@code DIR/incoming} and is swept away at the next start.
+ * verified and on disk; what is still coming in lies under {@code DIR/incoming}. With a {@link BucketTier},
+ * the node also holds what it has moved there.
  *
  * <p>Any thread; every method does file I/O and may block.
  */
@@ -42,6 +45,8 @@ public final class ArtifactStore {
 
     private final Path directory;
     private final Limits limits;
+    private final Incoming incoming;
+    private volatile Optional<BucketTier> tier = Optional.empty();
     private final LongSupplier freeBytes;
     private final List<Consumer<Sha256>> listeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Sha256>> fetchers = new CopyOnWriteArrayList<>();
@@ -53,14 +58,23 @@ public final class ArtifactStore {
      * @param reserveBytes free space that artifacts leave alone
      */
     public record Limits(long maxBytes, long reserveBytes) {
+        public static final long USUAL_MAX_BYTES = 4L << 30;
+
         /** Artifacts up to 4 GiB. */
         public static Limits leaving(long reserveBytes) {
-            return new Limits(4L << 30, reserveBytes);
+            return new Limits(USUAL_MAX_BYTES, reserveBytes);
+        }
+
+        void require(long bytes) {
+            if (bytes > maxBytes) {
+                throw new ArtifactFailure(ArtifactFailure.Reason.TOO_LARGE, "an artifact here has at most " + maxBytes
+                        + " bytes; make the file smaller, or raise artifacts.maxBytes in node.json");
+            }
         }
     }
 
     /**
-     * Opens or makes the directory and sweeps away what never finished.
+     * Opens or makes the directory and sweeps away what cannot be resumed.
      *
      * @throws IOException if the directory cannot be made or written to
      */
@@ -72,12 +86,18 @@ public final class ArtifactStore {
         this.directory = directory;
         this.limits = limits;
         this.freeBytes = freeBytes;
-        Files.createDirectories(incoming());
-        try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(incoming())) {
-            for (Path leftover : leftovers) {
-                Trees.delete(leftover);
-            }
-        }
+        this.incoming = new Incoming(directory.resolve(INCOMING));
+    }
+
+    /** From now on, artifacts beyond so many bytes may lie in the bucket alone. Call it before any other method. */
+    public BucketTier moveTo(Bucket bucket, long cacheBytes, InstantSource clock) {
+        tier = Optional.of(new BucketTier(this, bucket, cacheBytes, clock));
+        return tier.orElseThrow();
+    }
+
+    /** How many artifacts were moved to a bucket and are not on the disk. */
+    public long movedAway() throws IOException {
+        return withEnding(BucketTier.MOVED).stream().filter(digest -> !isOnDisk(digest)).count();
     }
 
     /** The active limits. */
@@ -85,20 +105,29 @@ public final class ArtifactStore {
         return limits;
     }
 
-    /** The file with these bytes, if this node holds them. */
+    /** The file with these bytes, if this node holds them. It may have to come from the bucket first; open it within a minute. */
     public Optional<Path> find(Sha256 digest) {
+        tier.ifPresent(bucket -> bucket.use(digest));
         return Optional.of(file(digest)).filter(Files::isRegularFile);
+    }
+
+    boolean isOnDisk(Sha256 digest) {
+        return Files.isRegularFile(file(digest));
     }
 
     /** The artifact's size in bytes, if this node holds it. */
     public Optional<Long> size(Sha256 digest) {
-        return find(digest).map(file -> file.toFile().length());
+        try {
+            return Optional.of(Files.readAttributes(file(digest), BasicFileAttributes.class))
+                    .filter(BasicFileAttributes::isRegularFile).map(BasicFileAttributes::size);
+        } catch (IOException notOnDisk) {
+            return tier.flatMap(bucket -> bucket.size(digest));
+        }
     }
 
-    /** Whether this node holds the artifact undamaged: reads the whole file. */
+    /** Whether this node's disk has the artifact undamaged: reads the whole file. */
     public boolean holdsWhole(Sha256 digest) throws IOException {
-        Optional<Path> found = findToName(digest);
-        return found.isPresent() && isWhole(found.get(), digest);
+        return findToName(digest).isPresent() && isOnDisk(digest) && isWhole(file(digest), digest);
     }
 
     /**
@@ -122,6 +151,10 @@ public final class ArtifactStore {
         return directory.resolve(digest.value());
     }
 
+    Path file(Sha256 digest, String ending) {
+        return directory.resolve(digest + ending);
+    }
+
     /** Keeps a damaged file under another name until a whole one comes; false if it has changed since it was read. */
     synchronized boolean setAside(Sha256 digest, FileTime read) throws IOException {
         boolean same = Files.getLastModifiedTime(file(digest)).equals(read);
@@ -141,11 +174,15 @@ public final class ArtifactStore {
 
     /** Every artifact that this node holds; people's tools leave other files there. */
     public Set<Sha256> held() throws IOException {
-        Files.createDirectories(incoming());
-        return withEnding("");
+        Files.createDirectories(directory.resolve(INCOMING));
+        Set<Sha256> held = withEnding("");
+        if (tier.isPresent()) {
+            held.addAll(withEnding(BucketTier.MOVED));
+        }
+        return held;
     }
 
-    private Set<Sha256> withEnding(String ending) throws IOException {
+    Set<Sha256> withEnding(String ending) throws IOException {
         var found = new HashSet<Sha256>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*" + ending)) {
             for (Path file : files) {
@@ -161,13 +198,14 @@ public final class ArtifactStore {
         return found;
     }
 
-    /** Finds an artifact that the caller is about to name, and keeps it from being swept away for a while. */
-    public synchronized Optional<Path> findToName(Sha256 digest) throws IOException {
-        Optional<Path> found = find(digest);
-        if (found.isPresent()) {
-            Files.setLastModifiedTime(found.get(), FileTime.from(InstantSource.system().instant()));
+    /** The size of an artifact that the caller is about to name. Keeps it from being swept away for a while. */
+    public synchronized Optional<Long> findToName(Sha256 digest) throws IOException {
+        for (Path file : List.of(file(digest), file(digest, BucketTier.MOVED))) {
+            if (Files.isRegularFile(file)) {
+                Files.setLastModifiedTime(file, FileTime.from(InstantSource.system().instant()));
+            }
         }
-        return found;
+        return size(digest);
     }
 
     /**
@@ -179,28 +217,57 @@ public final class ArtifactStore {
     public long sweep(Set<Sha256> named, Instant since) throws IOException {
         long freed = 0;
         List<IOException> failed = new ArrayList<>();
-        for (String ending : List.of("", DAMAGED)) {
-            for (Sha256 digest : withEnding(ending)) {
-                try {
-                    freed += named.contains(digest) ? 0 : deleteIfOld(directory.resolve(digest + ending), since);
-                } catch (IOException e) {
-                    failed.add(e);
-                }
+        for (Sha256 digest : unnamed(named)) {
+            try {
+                freed += deleteIfOld(digest, since);
+            } catch (IOException e) {
+                failed.add(e);
             }
         }
+        incoming.sweep(since);
         if (!failed.isEmpty()) {
             throw failed.getFirst();
         }
         return freed;
     }
 
-    private synchronized long deleteIfOld(Path file, Instant since) throws IOException {
-        if (!Files.exists(file) || !Files.getLastModifiedTime(file).toInstant().isBefore(since)) {
+    /** How many bytes {@link #sweep} would free. */
+    long sweepable(Set<Sha256> named, Instant since) throws IOException {
+        return unnamed(named).stream().filter(digest -> isOld(digest, since)).mapToLong(this::bytes).sum();
+    }
+
+    private Set<Sha256> unnamed(Set<Sha256> named) throws IOException {
+        return Stream.concat(held().stream(), damaged().stream()).filter(digest -> !named.contains(digest))
+                .collect(Collectors.toSet());
+    }
+
+    private boolean isOld(Sha256 digest, Instant since) {
+        return Stream.of("", DAMAGED, BucketTier.MOVED)
+                .allMatch(ending -> Instant.ofEpochMilli(file(digest, ending).toFile().lastModified()).isBefore(since));
+    }
+
+    private long bytes(Sha256 digest) {
+        return size(digest).orElse(0L) + damaged(digest).toFile().length();
+    }
+
+    private synchronized long deleteIfOld(Sha256 digest, Instant since) throws IOException {
+        if (!isOld(digest, since)) {
             return 0;
         }
-        long size = Files.size(file);
-        Files.delete(file);
+        long size = bytes(digest);
+        Files.deleteIfExists(file(digest));
+        Files.deleteIfExists(damaged(digest));
+        if (Files.exists(file(digest, BucketTier.MOVED))) {
+            Files.move(file(digest, BucketTier.MOVED), file(digest, BucketTier.DROPPED),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
         return size;
+    }
+
+    /** Like {@link #find}, but gives up after so long. Does not block. */
+    public CompletableFuture<Optional<Path>> find(Sha256 digest, Duration patience) {
+        return CompletableFuture.supplyAsync(() -> find(digest), Thread::startVirtualThread)
+                .completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Like {@link #find}, but has a missing artifact fetched from the other nodes, and waits for it at most so long. Does not block. */
@@ -239,16 +306,31 @@ public final class ArtifactStore {
 
     /** @param digest empty to take whatever comes */
     public Upload begin(Optional<Sha256> digest, long announced) throws IOException {
+        limits.require(announced);
         requireRoom(announced);
-        return new Upload(this, digest, Files.createTempFile(incoming(), "upload-", ".part"));
+        return incoming.begin(this, digest);
+    }
+
+    /** Like {@link #begin}, but continues behind the first bytes that are {@link #uploaded}. What was not committed stays for a day. */
+    public Upload resume(Sha256 digest, long offset, long announced) throws IOException {
+        limits.require(offset + announced);
+        requireRoom(announced);
+        Upload upload = incoming.resume(this, digest, Upload.Kind.RESUMABLE);
+        try {
+            upload.rewind(offset);
+            return upload;
+        } catch (IOException | ArtifactFailure e) {
+            upload.close();
+            throw e;
+        }
+    }
+
+    /** How many bytes earlier tries to {@link #resume} have left. */
+    public long uploaded(Sha256 digest) {
+        return incoming.uploaded(digest);
     }
 
     void requireRoom(long bytes) {
-        if (bytes > limits.maxBytes()) {
-            throw new ArtifactFailure(ArtifactFailure.Reason.TOO_LARGE,
-                    "an artifact here has at most " + limits.maxBytes()
-                            + " bytes; make the file smaller");
-        }
         if (freeBytes.getAsLong() - bytes < limits.reserveBytes()) {
             throw new ArtifactFailure(ArtifactFailure.Reason.DISK_FULL,
                     "the disk of this node has no room for it and the "
@@ -258,12 +340,14 @@ public final class ArtifactStore {
     }
 
     void publish(Path temporary, Sha256 digest) throws IOException {
+        // a sweep that has just found the former file old must not delete this one
+        findToName(digest);
         DurableFiles.publish(temporary, file(digest));
         Files.deleteIfExists(damaged(digest));
         listeners.forEach(listener -> listener.accept(digest));
     }
 
-    private Path incoming() {
-        return directory.resolve(INCOMING);
+    Incoming incoming() {
+        return incoming;
     }
 }

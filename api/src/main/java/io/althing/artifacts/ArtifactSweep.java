@@ -1,15 +1,23 @@
 package io.althing.artifacts;
 
+import io.althing.registry.Artifact;
 import io.althing.registry.Command;
+import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Sha256;
+import io.althing.registry.VersionId;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -47,11 +55,7 @@ public final class ArtifactSweep implements Runnable {
     @Override
     public void run() {
         try {
-            Instant since = clock.instant().minus(GRACE);
-
-            read(this::forgettable).forEach(this::forget);
-            long freed = artifacts.sweep(read(state -> KeptVersions.digests(state, reporter.region(), clock.instant())
-                    .collect(Collectors.toSet())), since);
+            long freed = sweep().freedBytes();
             if (freed > 0) {
                 LOG.info("deleted {} bytes of artifacts that this region need not keep",
                         freed);
@@ -62,21 +66,65 @@ public final class ArtifactSweep implements Runnable {
         }
     }
 
+    /**
+     * What a sweep does.
+     *
+     * @param versions those whose files the region gives up
+     * @param laterBytes of artifacts that nobody needs, but that were uploaded or named within the last day
+     */
+    public record Result(List<Forgotten> versions, long freedBytes, long laterBytes) {}
+
+    /** @param bytes of all its files, also those that stay for other versions or as stored files */
+    public record Forgotten(ModelName model, VersionId version, Instant createdAt, long bytes) {
+        static Forgotten of(ModelVersion version) {
+            return new Forgotten(version.model(), version.version(), version.createdAt(),
+                    version.artifacts().stream().mapToLong(Artifact::size).sum());
+        }
+    }
+
+    /** Blocks, and needs a quorum. */
+    public Result sweep() throws IOException {
+        Instant now = clock.instant();
+        List<Forgotten> forgotten = new ArrayList<>();
+        for (ModelVersion version : read(
+                state -> forgettable(state, new KeptVersions(state, reporter.region(), now)))) {
+            if (forget(version)) {
+                forgotten.add(Forgotten.of(version));
+            }
+        }
+        Set<Sha256> named = read(
+                state -> KeptVersions.digests(state, reporter.region(), now).collect(Collectors.toSet()));
+        return new Result(forgotten, artifacts.sweep(named, now.minus(GRACE)), artifacts.sweepable(named, Instant.MAX));
+    }
+
+    /** What {@link #sweep} would do, under the region's policies or under one rule for all models. Changes nothing. */
+    public Result preview(Optional<RegionPolicy.Retention> rule) throws IOException {
+        Instant now = clock.instant();
+        Function<RegistryState, KeptVersions> kept = state -> rule.map(tried -> new KeptVersions(state, tried, now))
+                .orElseGet(() -> new KeptVersions(state, reporter.region(), now));
+        Set<Sha256> named = read(
+                state -> KeptVersions.digests(state, kept.apply(state)::keeps).collect(Collectors.toSet()));
+        long freed = artifacts.sweepable(named, now.minus(GRACE));
+        return new Result(read(state -> forgettable(state, kept.apply(state))).stream().map(Forgotten::of).toList(),
+                freed,
+                artifacts.sweepable(named, Instant.MAX) - freed);
+    }
+
     /** As of now: a node that lags does not know yet who needs what. */
     private <T> T read(Function<RegistryState, T> query) {
         registry.read(new Consistency.Linearizable(PATIENCE), state -> true).join();
         return registry.read(new Consistency.Local(), query).join().value();
     }
 
-    private List<ModelVersion> forgettable(RegistryState state) {
-        var kept = new KeptVersions(state, reporter.region(), clock.instant());
+    private List<ModelVersion> forgettable(RegistryState state, KeptVersions kept) {
         return KeptVersions.withFiles(state, "")
                 .filter(version -> version.verifiedIn().contains(reporter.region()) && !kept.keeps(version))
                 .limit(AT_ONCE).toList();
     }
 
-    private void forget(ModelVersion version) {
-        registry.propose(reporter.says("forget", version,
-                new Command.ForgetArtifacts(version.model(), version.version(), reporter.region())), PATIENCE).join();
+    private boolean forget(ModelVersion version) {
+        return registry.propose(reporter.says("forget", version,
+                new Command.ForgetArtifacts(version.model(), version.version(), reporter.region())), PATIENCE).join()
+                .accepted();
     }
 }

@@ -5,6 +5,7 @@ import io.althing.registry.Artifact;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Sha256;
@@ -15,6 +16,7 @@ import io.althing.registry.rules.Retention;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -27,6 +29,11 @@ public final class KeptVersions {
 
     public KeptVersions(RegistryState state, Region region, Instant now) {
         this.retention = model -> Retention.forgets(state, region, model, now);
+    }
+
+    /** As if every model had this rule. */
+    KeptVersions(RegistryState state, RegionPolicy.Retention rule, Instant now) {
+        this.retention = model -> Retention.forgets(state, Optional.of(rule), model, now);
     }
 
     /** False if the region's retention deletes the version's files. */
@@ -49,8 +56,11 @@ public final class KeptVersions {
     /** What the region must not delete, with repetitions: of versions that it keeps or still vouches for, of policies, and stored files. */
     public static Stream<Sha256> digests(RegistryState state, Region region, Instant now) {
         var kept = new KeptVersions(state, region, now);
-        Stream<Sha256> versions = withFiles(state, "")
-                .filter(version -> version.verifiedIn().contains(region) || kept.keeps(version))
+        return digests(state, version -> version.verifiedIn().contains(region) || kept.keeps(version));
+    }
+
+    static Stream<Sha256> digests(RegistryState state, Predicate<ModelVersion> kept) {
+        Stream<Sha256> versions = withFiles(state, "").filter(kept)
                 .flatMap(version -> version.artifacts().stream()).map(Artifact::digest);
         return Stream.concat(versions,
                 Stream.concat(Datasets.named(state), TableScan.of(state, Table.FILES, "").map(StoredFile::digest)));

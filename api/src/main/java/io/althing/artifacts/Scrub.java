@@ -40,7 +40,7 @@ final class Scrub {
     /** Sets damaged files aside, so that the node lacks them, and puts back those whose read error has passed. */
     void run() throws IOException {
         Map<Path, Sha256> files = new HashMap<>();
-        store.held().forEach(digest -> files.put(store.file(digest), digest));
+        store.withEnding("").forEach(digest -> files.put(store.file(digest), digest));
         store.damaged().forEach(digest -> files.put(store.damaged(digest), digest));
         checked.keySet().retainAll(files.keySet());
         files.forEach((file, digest) -> {

@@ -62,6 +62,7 @@ public final class Problems {
         String detail = String.valueOf(failure.getMessage());
         return switch (failure.reason()) {
             case WRONG_DIGEST -> Problem.of("wrong-digest", 422, detail).with("field", "sha256");
+            case WRONG_OFFSET -> Problem.of("not-now", 409, detail).with("rule", "wrong-offset");
             case TOO_LARGE -> Problem.of("too-large", 413, detail);
             case DISK_FULL -> Problem.of("disk-full", 507, detail);
         };

@@ -43,8 +43,17 @@ final class ArtifactResource implements Resource {
     @Override
     public void bind(Routes routes) {
         routes.plain(HttpMethod.GET, "/v1/cluster/lacking", this::lacking);
+        routes.plain(HttpMethod.GET, PATH + "/upload", this::progress);
         Transfers.bind(routes, HttpMethod.PUT, PATH, (context, actor) -> put(routes, context, actor));
         Transfers.bind(routes, HttpMethod.GET, PATH, (context, actor) -> get(routes, context, actor));
+    }
+
+    private Future<Answer> progress(Call call) {
+        Transfers.requireUploader(call.actor());
+        Sha256 digest = call.path("sha256", Sha256::new);
+        return call.aside(() -> Answer.ok(Json.object(Map.of("offset", Json.number(store.uploaded(digest)),
+                "stored", Json.bool(store.size(digest).isPresent()), "maxBytes",
+                Json.number(store.limits().maxBytes())))));
     }
 
     private record Lacking(List<ModelVersion> versions, List<Sha256> recordedRequests, List<StoredFile> files) {
@@ -94,7 +103,7 @@ final class ArtifactResource implements Resource {
                     .orElseThrow(() -> Problems.notFound("artifact on this node", digest.value()).asException());
         }).compose(size -> head
                 ? Future.succeededFuture(new Transfers.Found(digest, size, Optional.empty()))
-                : transfers.obtain(call, digest))
+                : transfers.own(call, digest))
                 .map(found -> {
                     transfers.send(routes, context, found, "private, max-age=31536000, immutable");
                     return found;

@@ -11,8 +11,10 @@ import io.althing.http.ProblemException;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.http.Wire;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Sha256;
+import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
@@ -20,6 +22,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -28,18 +31,25 @@ import java.util.TreeMap;
 final class FileResource implements Resource {
     private static final String MLFLOW = "/api/2.0/mlflow-artifacts";
     private static final String PROXY = MLFLOW + "/artifacts";
+    private static final String FILES = "/v1/files";
+    private static final int BODY_BYTES = 16 << 10;
     private static final Json NOTHING = Json.object(Map.of());
 
+    private final ArtifactStore store;
     private final Transfers transfers;
     private final Copies copies;
 
     FileResource(ApiContext api, ArtifactStore store, Copies copies) {
         this.transfers = new Transfers(api, store);
         this.copies = copies;
+        this.store = store;
     }
 
     @Override
     public void bind(Routes routes) {
+        routes.plain(HttpMethod.GET, FILES, FileResource::list);
+        routes.plain(HttpMethod.POST, FILES, BODY_BYTES, this::name);
+        routes.plain(HttpMethod.DELETE, FILES, call -> delete(call, asked(call), call.requestId()));
         routes.plain(HttpMethod.GET, PROXY, FileResource::children);
         Transfers.bind(routes, HttpMethod.GET, PROXY + "/*",
                 (context, actor) -> download(routes, context, routes.call(context, actor)));
@@ -70,6 +80,32 @@ final class FileResource implements Resource {
 
     private static String asked(Call call) {
         return FileTree.trimmed(call.query("path").orElse(""));
+    }
+
+    private static Future<Answer> list(Call call) {
+        String path = asked(call);
+        String prefix = FileTree.prefix(path);
+        Pages.Wanted wanted = Pages.Wanted.of(call, key -> key.startsWith(prefix));
+        return call.list(
+                state -> FileTree.file(state, path).map(file -> new Pages.Page<>(List.of(file), Optional.empty()))
+                        .orElseGet(() -> StoredFile.isReserved(path)
+                                ? wanted.byKey(
+                                        FileTree.ofVersion(state, path).filter(file -> file.path().startsWith(prefix)),
+                                        StoredFile::path)
+                                : wanted.read(state, Table.FILES, prefix, file -> true)),
+                page -> Pages.items(page, call.wire(), Wire::json));
+    }
+
+    record Naming(String path, Sha256 digest) {}
+
+    private Future<Answer> name(Call call) {
+        Transfers.requireUploader(call.actor());
+        Naming file = call.body(Naming.class);
+        return call.aside(() -> store.findToName(file.digest()).orElseThrow(() -> Problems.invalidField("digest",
+                "this node does not hold these bytes; upload them first with PUT /v1/artifacts/" + file.digest())
+                .asException()))
+                .compose(size -> put(call,
+                        new CatalogCommand.PutFile(FileTree.trimmed(file.path()), file.digest(), size), call.left()));
     }
 
     private static Future<Answer> children(Call call) {

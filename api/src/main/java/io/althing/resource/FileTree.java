@@ -61,7 +61,7 @@ final class FileTree {
     }
 
     /** The version that a reserved path leads into. */
-    static Optional<ModelVersion> version(RegistryState state, String path) {
+    private static Optional<ModelVersion> version(RegistryState state, String path) {
         String[] names = path.split("/", 4);
         return StoredFile.isReserved(path) && names.length >= 3
                 ? state.get(Table.VERSIONS, Table.key(names[1], names[2]))

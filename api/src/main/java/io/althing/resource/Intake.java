@@ -4,6 +4,7 @@ import io.althing.artifacts.ArtifactFailure;
 import io.althing.artifacts.ArtifactStore;
 import io.althing.artifacts.Upload;
 import io.althing.http.Problem;
+import io.althing.http.Problems;
 import io.althing.registry.Sha256;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -14,8 +15,8 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -28,6 +29,8 @@ final class Intake {
     private final Vertx vertx;
     private final ArtifactStore store;
     private final Optional<Sha256> expected;
+    /** Where the body begins in the file, if the upload may be resumed. */
+    private final Optional<Long> offset;
     private final Duration patience;
     private final Promise<Stored> done = ContextInternal.current().promise();
     private long came;
@@ -44,6 +47,8 @@ final class Intake {
         this.vertx = context.vertx();
         this.store = store;
         this.expected = expected;
+        this.offset = expected.map(known -> context.queryParams().get("offset"))
+                .map(text -> Problems.parse("offset", text, Transfers::count));
     }
 
     Future<Stored> run() {
@@ -59,17 +64,21 @@ final class Intake {
     private void requireProgress() {
         if (!writing && came - before < LEAST) {
             done.tryFail(Problem.of("body-too-slow", 408, "less than " + LEAST + " bytes of the file came in "
-                    + patience.toSeconds() + " s; nothing was kept, send it again").asException());
+                    + patience.toSeconds() + " s; "
+                    + (offset.isPresent() ? "resume the upload" : "nothing was kept, send it again")).asException());
         }
         before = came;
     }
 
     private Optional<Upload> begin() throws java.io.IOException {
+        long announced = Optional.ofNullable(request.getHeader("Content-Length")).map(Long::valueOf).orElse(0L);
+        if (offset.isPresent()) {
+            return Optional.of(store.resume(expected.orElseThrow(), offset.get(), announced));
+        }
         if (expected.isPresent() && store.holdsWhole(expected.get())) {
             return Optional.empty();
         }
-        String announced = request.getHeader("Content-Length");
-        return Optional.of(store.begin(expected, announced == null ? 0 : Long.parseLong(announced)));
+        return Optional.of(store.begin(expected, announced));
     }
 
     /** What is stored stays; but bytes that are not it are refused all the same. */

@@ -1,7 +1,6 @@
 package io.althing.resource;
 
 import io.althing.artifacts.ArtifactStore;
-import io.althing.artifacts.Copies;
 import io.althing.checkpoint.CheckpointService;
 import io.althing.console.AgentPages;
 import io.althing.console.AgentResource;
@@ -18,11 +17,12 @@ public final class Resources {
     private Resources() {}
 
     /** The resources to start an {@link ApiServer} with. */
-    public static List<Resource> of(ApiContext api, ArtifactStore artifacts, Copies copies, ReplicationGroup group,
+    public static List<Resource> of(ApiContext api, ArtifactServices files, ReplicationGroup group,
             CheckpointService checkpoints, AuditServices audit, AgentPages agents) {
+        ArtifactStore artifacts = files.store();
         var history = new History(api.store(), audit.search(), api.clock());
         return List.of(new TagResource(), new EventsResource(api), new ArtifactResource(api, artifacts),
-                new BlobResource(), new FileResource(api, artifacts, copies),
+                new BlobResource(), new FileResource(api, artifacts, files.copies()), new StorageResource(api, files),
                 new TileResource(api, checkpoints), new WitnessResource(checkpoints),
                 new ReceiptResource(api, checkpoints), new MetricsResource(api), new DocsResource(),
                 new HealthResource(api),

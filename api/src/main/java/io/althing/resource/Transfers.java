@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /** Streams the bytes of artifacts in and out, whichever path names them. */
@@ -50,27 +51,50 @@ final class Transfers {
         return actor.has(Actor.Role.OPERATOR) || actor.has(Actor.Role.ADMIN);
     }
 
+    static void requireUploader(Actor actor) {
+        if (!uploads(actor)) {
+            throw Problems.notPermitted(actor, "an operator").asException();
+        }
+    }
+
+    static long count(String text) {
+        if (!text.matches("[0-9]{1,15}")) {
+            throw new IllegalArgumentException("it must be a whole number of 0 or more");
+        }
+        return Long.parseLong(text);
+    }
+
     Duration patience() {
         return api.settings().heartbeat().multipliedBy(HEARTBEATS);
     }
 
     Future<Intake.Stored> receive(Routes routes, RoutingContext context, Actor actor, Optional<Sha256> digest) {
-        if (!uploads(actor)) {
-            throw Problems.notPermitted(actor, "an operator").asException();
-        }
+        requireUploader(actor);
         String coding = context.request().getHeader("Content-Encoding");
         if (coding != null && !coding.strip().equalsIgnoreCase("identity")) {
             throw Problems.coding(coding, "identity (an artifact is stored as it is sent)").asException();
         }
-        context.request().pause();
         var intake = new Intake(context, store, digest, patience());
+        context.request().pause();
         routes.sendContinue(context);
         return intake.run().onFailure(failure -> intake.discardRest());
     }
 
     /** Waits for bytes that the registry names; fails with 503 if they do not come within the call's deadline. */
     Future<Found> obtain(Call call, Sha256 digest) {
-        return call.here(store.obtain(digest, call.left())).compose(file -> call.aside(() -> new Found(digest,
+        return found(call, digest, store.obtain(digest, call.left()));
+    }
+
+    /** Waits for bytes that this node holds, perhaps in its bucket. Other nodes are asked only for an agent, which cannot ask them itself. */
+    Future<Found> own(Call call, Sha256 digest) {
+        return found(call, digest,
+                call.actor().kind() == Actor.Kind.AGENT
+                        ? store.obtain(digest, patience())
+                        : store.find(digest, patience()));
+    }
+
+    private static Future<Found> found(Call call, Sha256 digest, CompletionStage<Optional<Path>> coming) {
+        return call.here(coming).compose(file -> call.aside(() -> new Found(digest,
                 Files.size(file.orElseThrow(
                         () -> Problem.of("unavailable", 503, "this node has not yet fetched sha256:" + digest
                                 + "; ask again, or ask another node").asException())),

@@ -3,16 +3,21 @@ package io.althing.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
 import io.althing.registry.Sha256;
+import io.althing.resource.TestRegion;
+import io.althing.web.Peers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -22,6 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ArtifactStoreTest {
     private static final byte[] BYTES = "a model".getBytes(StandardCharsets.UTF_8);
@@ -166,5 +173,67 @@ class ArtifactStoreTest {
         assertThat(store.sweep(Set.of(DIGEST), later)).isZero();
         assertThat(store.sweep(Set.of(), later)).isEqualTo(3);
         assertThat(filesOnDisk()).isZero();
+    }
+
+    private void resume(int offset) throws IOException {
+        try (Upload upload = store.resume(DIGEST, offset, 0)) {
+            upload.write(ByteBuffer.wrap(BYTES, offset, BYTES.length - offset));
+            upload.commit();
+        }
+    }
+
+    private void breakOff(byte[] beginning) throws IOException {
+        try (Upload upload = store.resume(DIGEST, 0, 0)) {
+            upload.write(ByteBuffer.wrap(beginning, 0, 3));
+        }
+    }
+
+    @Test
+    void an_upload_resumes_after_a_restart_but_not_behind_a_gap() throws IOException {
+        breakOff(BYTES);
+        open();
+        fails(ArtifactFailure.Reason.WRONG_OFFSET, () -> resume(4));
+        assertThat(store.uploaded(DIGEST)).isEqualTo(3);
+        resume(3);
+        assertThat(store.file(DIGEST)).hasBinaryContent(BYTES);
+        assertThat(filesOnDisk()).isEqualTo(1);
+    }
+
+    @Test
+    void an_upload_that_was_taken_over_cannot_change_the_file() throws IOException {
+        try (Upload stale = store.resume(DIGEST, 0, 0)) {
+            stale.write(ByteBuffer.wrap(BYTES, 0, 3));
+            resume(2);
+            fails(ArtifactFailure.Reason.WRONG_OFFSET, () -> stale.write(ByteBuffer.allocate(2)));
+        }
+        assertThat(store.file(DIGEST)).hasBinaryContent(BYTES);
+    }
+
+    @Test
+    void a_wrong_or_abandoned_beginning_is_deleted() throws IOException {
+        breakOff(new byte[3]);
+        fails(ArtifactFailure.Reason.WRONG_DIGEST, () -> resume(3));
+        assertThat(filesOnDisk()).isZero();
+        breakOff(BYTES);
+        store.sweep(Set.of(), Instant.now().minusSeconds(60));
+        assertThat(store.uploaded(DIGEST)).isEqualTo(3);
+        store.sweep(Set.of(), Instant.now().plusSeconds(60));
+        assertThat(filesOnDisk()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 7})
+    void a_copy_takes_only_the_rest_from_the_next_node(int came, @TempDir Path other) throws Exception {
+        try (Upload broken = store.incoming().resume(store, DIGEST, Upload.Kind.FROM_NODE)) {
+            broken.write(ByteBuffer.wrap(BYTES, 0, came));
+        }
+        try (var source = TestRegion.start(other)) {
+            Files.writeString(source.artifacts().file(DIGEST), "???odel");
+            Peers peers = Peers.none().at(() -> List.of(source.base()));
+            Duration ample = Duration.ofSeconds(20);
+            assertThat(new ArtifactSources(peers.client(ample), peers, ample).fetch(store,
+                    new Artifact("a", "b", DIGEST, 0))).isTrue();
+        }
+        assertThat(store.file(DIGEST)).hasBinaryContent(BYTES);
     }
 }

@@ -295,18 +295,6 @@ class ArtifactCopiesTest extends ArtifactSetUp {
         }
     }
 
-    /** The region's policy has it keep the newest version only. */
-    private void keepOne(Region which) {
-        region.propose(Town.ADMIN, Papers.global());
-        for (Region each : Town.REGIONS) {
-            RegionPolicy policy = Papers.regionPolicy(each);
-            region.propose(Town.agent(each), Papers.policy(
-                    each.equals(which) ? policy.with(new RegionPolicy.Retention(1, 0)) : policy));
-        }
-        region.propose(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000));
-        Town.REGIONS.forEach(each -> region.propose(Town.agent(each), Papers.accept(each, 1, 1)));
-    }
-
     @Test
     void recorded_requests_that_a_policy_names_come_to_every_region() throws Exception {
         put(PATH, BYTES);

@@ -2,12 +2,16 @@ package io.althing.resource;
 
 import io.althing.artifacts.ArtifactReplicator;
 import io.althing.artifacts.Confirmation;
+import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
+import io.althing.registry.Papers;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.VersionId;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,5 +54,24 @@ abstract class ArtifactSetUp {
 
     static Confirmation.Reporter reporter(Region region) {
         return new Confirmation.Reporter(region, new NodeId("node-" + region));
+    }
+
+    /** The region's policy has it keep the newest version only. */
+    void keepOne(Region which) {
+        region.propose(Town.ADMIN, Papers.global());
+        for (Region each : Town.REGIONS) {
+            RegionPolicy policy = Papers.regionPolicy(each);
+            region.propose(Town.agent(each), Papers.policy(
+                    each.equals(which) ? policy.with(new RegionPolicy.Retention(1, 0)) : policy));
+        }
+        region.propose(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000));
+        Town.REGIONS.forEach(each -> region.propose(Town.agent(each), Papers.accept(each, 1, 1)));
+    }
+
+    void register(VersionId version, byte[] file) {
+        Command.RegisterVersion usual = Town.version(version);
+        region.propose(Town.OPERATOR, new Command.RegisterVersion(Town.DIGITS, version, "",
+                List.of(new Artifact("data/model.pkl", "pickle", Sha256.of(file), file.length)), usual.ioSchema(),
+                usual.lineage(), usual.metrics()));
     }
 }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.artifacts.ArtifactReplicator;
 import io.althing.artifacts.ArtifactSweep;
 import io.althing.raft.RaftTestCluster;
-import io.althing.registry.Artifact;
 import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.Sha256;
 import io.althing.registry.StoredFile;
@@ -33,13 +31,6 @@ class StoredFilesTest extends ArtifactSetUp {
                 .map(file -> file.getString("path")
                         + (file.getBoolean("is_dir") ? "/" : " " + file.getLong("file_size")))
                 .toList();
-    }
-
-    private void register(VersionId version) {
-        Command.RegisterVersion usual = Town.version(version);
-        region.propose(Town.OPERATOR, new Command.RegisterVersion(Town.DIGITS, version, "",
-                List.of(new Artifact("data/model.pkl", "pickle", DIGEST, BYTES.length)), usual.ioSchema(),
-                usual.lineage(), usual.metrics()));
     }
 
     /** It never looks through everything again by itself. */
@@ -80,7 +71,7 @@ class StoredFilesTest extends ArtifactSetUp {
 
     @Test
     void the_folder_of_a_version_is_read_only_and_its_late_bytes_are_no_404() {
-        register(Town.V1);
+        register(Town.V1, BYTES);
         String file = PROXY + "/althing-versions/digits/v1/data/model.pkl";
 
         assertThat(listed("althing-versions/digits/v1")).containsExactly("data/");
@@ -121,7 +112,7 @@ class StoredFilesTest extends ArtifactSetUp {
     @CsvSource({"digits, v2", "numerals, v1"})
     void a_version_that_is_renamed_before_its_bytes_come_is_confirmed(String model, String version) {
         replicate(region);
-        register(Town.V1);
+        register(Town.V1, BYTES);
         region.propose(Town.OPERATOR, model.equals("digits")
                 ? new CatalogCommand.RenameVersion(Town.DIGITS, Town.V1, new VersionId(version))
                 : new CatalogCommand.RenameModel(Town.DIGITS, new ModelName(model), Optional.empty()));
@@ -129,5 +120,15 @@ class StoredFilesTest extends ArtifactSetUp {
         RaftTestCluster.await("the change",
                 () -> region.anyone().get("/v1/models/" + model + "/versions/" + version).json()
                         .getJsonArray("verifiedIn").contains(Town.US.value()));
+    }
+
+    @Test
+    void a_node_tells_of_a_stored_file_that_it_lacks_and_names_no_bytes_that_it_lacks() {
+        region.propose(Town.OPERATOR, new CatalogCommand.PutFile("elsewhere", DIGEST, BYTES.length));
+        assertThat(region.anyone().get("/v1/cluster/lacking").json().getJsonArray("files"))
+                .containsExactly("elsewhere");
+        assertThat(
+                region.as(Town.OPERATOR).post("/v1/files", "{\"path\": \"a\", \"digest\": \"" + DIGEST + "\"}").body())
+                .contains("upload them first");
     }
 }

@@ -30,6 +30,7 @@ import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
 import io.althing.web.Peers;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -129,7 +130,9 @@ public final class TestRegion implements AutoCloseable {
         this.cosigned = FileCosignStore.create(data.resolve("cosigned"));
         this.checkpoints = new CheckpointService(Signers.alone(data, cosigned), seen);
         this.server = ApiServer.start(api,
-                Resources.of(api, artifacts, new Copies(Peers.none().at(() -> copiedTo), copiedTo::size),
+                Resources.of(api,
+                        new ArtifactServices(artifacts, new Copies(Peers.none().at(() -> copiedTo), copiedTo::size),
+                                Optional.of(BigDecimal.valueOf(1024))),
                         new ReplicationGroup(membership, new LoneReplica(memory)), checkpoints,
                         new AuditServices(
                                 new AuditIndex(seen.audit(), new StateSubjects(memory), new MemoryKeyValue(),

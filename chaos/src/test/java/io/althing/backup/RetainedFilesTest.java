@@ -3,6 +3,7 @@ package io.althing.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.artifacts.ArtifactStore;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
@@ -159,5 +160,17 @@ class RetainedFilesTest {
     private List<String> held(String data) {
         return Stream.of("v1", "v2", "v3")
                 .filter(version -> Files.exists(dir.resolve(data + "/artifacts/" + Sha256.of(version)))).toList();
+    }
+
+    @Test
+    void a_stored_file_is_backed_up_and_restored_in_every_region() throws Exception {
+        town.does(Town.OPERATOR, new CatalogCommand.PutFile("team/notes", Sha256.of("notes"), 5));
+
+        old.answers.put("/v1/artifacts/" + Sha256.of("notes"), "notes".getBytes(StandardCharsets.UTF_8));
+
+        new Restore(backups, () -> LATER).run(take(), plan());
+
+        assertThat(dir.resolve("new/machines/new-ap-south/data/node/artifacts/" + Sha256.of("notes")))
+                .hasContent("notes");
     }
 }

@@ -1,39 +1,21 @@
 package io.althing.backup;
 
-import io.althing.client.UserError;
+import io.althing.client.S3Folder;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
-import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
-import software.amazon.awssdk.core.exception.SdkException;
-import software.amazon.awssdk.core.sync.RequestBody;
-import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
-import software.amazon.awssdk.services.s3.model.CompletedPart;
-import software.amazon.awssdk.utils.Md5Utils;
 
 /** Backups in a bucket. Region and credentials are found as the AWS SDK finds them. */
 public final class S3Storage implements Storage {
-    public static final String SCHEME = "s3://";
-    private static final int PART = 16 << 20;
-    private static final int MOST_PARTS = 10_000;
+    public static final String SCHEME = S3Folder.SCHEME;
 
-    private final String bucket;
-    private final String prefix;
-    private final S3Client s3;
+    private final S3Folder s3;
 
     /**
      * @param address {@code s3://BUCKET} or {@code s3://BUCKET/PREFIX}
@@ -44,88 +26,24 @@ public final class S3Storage implements Storage {
     }
 
     S3Storage(String address, Optional<URI> endpoint, S3ClientBuilder client) throws IOException {
-        String[] parts = (address.substring(SCHEME.length()) + "/").replaceAll("/+", "/").split("/", 2);
-        bucket = parts[0];
-        prefix = parts[1];
-        if (bucket.isEmpty()) {
-            throw UserError.usage(address + " names no bucket; write s3://BUCKET/PREFIX");
-        }
-        if (endpoint.filter(url -> url.getHost() == null || url.getScheme() == null).isPresent()) {
-            throw UserError.usage("--s3-endpoint must be a URL such as https://s3.example.com:9000");
-        }
-        // Content-MD5 is the one checksum that every server knows, and not every server takes signed chunks
-        client.httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(2)))
-                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(settings -> settings.chunkedEncodingEnabled(false));
-        endpoint.ifPresent(url -> client.endpointOverride(url).forcePathStyle(true));
-        s3 = ask(client::build);
+        s3 = new S3Folder(address, endpoint, client,
+                "the bucket, --s3-endpoint, AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
     }
 
     @Override
     public SortedMap<String, Long> list(String folder) throws IOException {
-        String start = prefix + folder + "/";
-        return ask(() -> {
-            SortedMap<String, Long> sizes = new TreeMap<>();
-            s3.listObjectsV2Paginator(list -> list.bucket(bucket).prefix(start)).contents()
-                    .forEach(object -> sizes.put(object.key().substring(start.length()), object.size()));
-            return sizes;
-        });
+        return s3.list(folder);
     }
 
     @Override
     public InputStream open(String name) throws IOException {
-        var body = ask(() -> s3.getObject(get -> get.bucket(bucket).key(prefix + name)));
-        return new WholeBody(this + name, body, Objects.requireNonNullElse(body.response().contentLength(), 0L));
+        return s3.open(name);
     }
 
     @Override
     public void move(Path file, String name) throws IOException {
-        String key = prefix + name;
-        if (Files.size(file) > PART) {
-            putInParts(file, key);
-        } else {
-            byte[] bytes = Files.readAllBytes(file);
-            ask(() -> s3.putObject(put -> put.bucket(bucket).key(key).contentMD5(Md5Utils.md5AsBase64(bytes)),
-                    RequestBody.fromBytes(bytes)));
-        }
+        s3.put(file, name);
         Files.delete(file);
-    }
-
-    private void putInParts(Path file, String key) throws IOException {
-        long size = Files.size(file);
-        int length = (int) Math.max(PART, size / MOST_PARTS + 1);
-        String upload = ask(() -> s3.createMultipartUpload(begin -> begin.bucket(bucket).key(key))).uploadId();
-        try (InputStream in = Files.newInputStream(file)) {
-            List<CompletedPart> parts = new ArrayList<>();
-            for (long sent = 0; sent < size; sent += length) {
-                byte[] bytes = in.readNBytes(length);
-                int number = parts.size() + 1;
-                String tag = ask(() -> s3.uploadPart(part -> part.bucket(bucket).key(key).uploadId(upload)
-                        .partNumber(number).contentMD5(Md5Utils.md5AsBase64(bytes)), RequestBody.fromBytes(bytes)))
-                        .eTag();
-                parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
-            }
-            ask(() -> s3.completeMultipartUpload(
-                    end -> end.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts))));
-        } catch (IOException e) {
-            try {
-                s3.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(upload));
-            } catch (SdkException also) {
-                e.addSuppressed(also);
-            }
-            throw e;
-        }
-    }
-
-    private <T> T ask(Supplier<T> request) throws IOException {
-        try {
-            return request.get();
-        } catch (SdkException | UncheckedIOException e) {
-            throw new IOException(this + ": " + String.valueOf(e.getMessage()).split(" from any of the providers", 2)[0]
-                    + "\n  check the bucket, --s3-endpoint, AWS_REGION, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY",
-                    e);
-        }
     }
 
     @Override
@@ -140,6 +58,6 @@ public final class S3Storage implements Storage {
 
     @Override
     public String toString() {
-        return SCHEME + bucket + "/" + prefix;
+        return s3.toString();
     }
 }

@@ -6,53 +6,115 @@ import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ArtifactFile;
-import io.althing.client.ExitCode;
-import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
-import io.althing.client.RateLimit;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
-import io.althing.client.WholePath;
-import io.althing.files.DurableFiles;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "artifact", mixinStandardHelpOptions = true, description = "List and fetch the files of a version, and store others, such as recorded requests.")
+@Command(name = "artifact", mixinStandardHelpOptions = true, description = "Store, list, fetch and delete files, and see what they take in each region.")
 final class ArtifactCommands {
-    @Command(description = "List a version's files.")
-    int list(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
-            @Parameters(paramLabel = "VERSION") VersionId version) {
-        return cluster.print(files(cluster.reader(), model, version), ArtifactCommands::table);
+    @Command(description = "List a version's files, or the stored files.")
+    int list(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL", arity = "0..1") Optional<ModelName> model,
+            @Parameters(paramLabel = "VERSION", arity = "0..1") Optional<VersionId> version,
+            @Option(names = "--path", paramLabel = "PATH", description = "only this stored file or folder") Optional<String> path) {
+        return model.isEmpty()
+                ? cluster.print(StoredFiles.at(cluster.reader(), path.orElse("")), StoredFiles::table)
+                : cluster.print(files(cluster.reader(), model, version, path), ArtifactCommands::table);
     }
 
-    @Command(description = "Fetch a version's files and check them by their digests. Files in DIR are replaced only once all have arrived.")
-    int get(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
-            @Parameters(paramLabel = "VERSION") VersionId version,
-            @Parameters(paramLabel = "DIR", defaultValue = ".", description = "where to (default: here)") Path directory) {
+    @Command(description = "Fetch a version's files, or stored files, and check them by their digests. Files in DIR are replaced only once all have arrived."
+            + " A large file resumes where it stopped.")
+    int get(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL", arity = "0..1") Optional<ModelName> model,
+            @Parameters(paramLabel = "VERSION", arity = "0..1") Optional<VersionId> version,
+            @Parameters(paramLabel = "DIR", arity = "0..1", description = "where to (default: here)") Optional<Path> dir,
+            @Option(names = "--path", paramLabel = "PATH", description = "a stored file or folder, in place of MODEL and VERSION") Optional<String> path,
+            @Option(names = "--to", paramLabel = "DIR", description = "where to, with --path (default: here)") Optional<Path> to) {
+        if (dir.isPresent() && to.isPresent()) {
+            throw UserError.usage("give DIR or --to, not both");
+        }
+        Path directory = dir.or(() -> to).orElse(Path.of("."));
         ApiClient client = cluster.reader();
-        JsonNode files = files(client, model, version);
-        fetch(client, files.path("items"), directory);
+        JsonNode files = files(client, model, version, path);
+        ArrivingFile.fetch(client, files.path("items"), directory, cluster::progress);
         return cluster.print(files, (json, out) -> json.path("items")
                 .forEach(file -> out.println(directory.resolve(Views.text(file, "name")))));
     }
 
-    @Command(description = "Store a file, such as recorded requests for a policy's validation, and print its SHA-256.")
-    int put(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "FILE") Path file) {
+    @Command(description = "Store a file, such as recorded requests for a policy's validation, and print its SHA-256. A large file resumes where it stopped.")
+    int put(@Mixin ClusterOptions cluster,
+            @Parameters(paramLabel = "FILE", description = "with --path also a directory, whose hidden files are left out") Path file,
+            @Option(names = "--path", paramLabel = "PATH", description = "keep it under this path in every region; without one, it is deleted after a day unless a version or policy names it") Optional<String> path) {
+        if (path.isPresent()) {
+            return cluster.print(
+                    StoredFiles.put(cluster.client("operator").connectedFirst(), file, path.get(), cluster::progress),
+                    StoredFiles::table);
+        }
+        if (Files.isDirectory(file)) {
+            throw UserError.usage(file + " is a directory; say with --path where to store its files");
+        }
         ArtifactFile artifact = ArtifactFile.of(file);
         artifact.send(cluster.client("operator").connectedFirst(), cluster::progress);
         return cluster.print(JsonNodes.object().put("digest", artifact.digest()).put("size", artifact.size()),
                 (json, out) -> out.println("sha256:" + artifact.digest()));
+    }
+
+    @Command(description = "Delete a stored file or folder. Versions keep their files.")
+    int rm(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "PATH") String path,
+            @Option(names = {"-r",
+                    "--recursive"}, description = "delete a folder with all its files") boolean recursive) {
+        ApiClient client = cluster.client("operator");
+        JsonNode files = StoredFiles.at(client, path);
+        if (!recursive && !files.path("items").path(0).path("path").asText().equals(StoredFiles.trimmed(path))) {
+            throw UserError.usage(path + " is a folder; give --recursive to delete all its files ("
+                    + files.path("items").size() + ")");
+        }
+        client.need(ApiRequest.delete(StoredFiles.address(path)).withKey(UUID.randomUUID().toString()));
+        return cluster.print(files,
+                (json, out) -> json.path("items").forEach(file -> out.println("deleted " + Views.text(file, "path"))));
+    }
+
+    @Command(description = "Show the size and monthly cost of each model's files in each region.")
+    int usage(@Mixin ClusterOptions cluster) {
+        return StorageReports.ask(cluster, cluster.reader(), ApiRequest.get("/v1/storage"), StorageReports::usage);
+    }
+
+    @Command(description = "Delete now what each region's retention lets go, as the nodes do every hour.")
+    int prune(@Mixin ClusterOptions cluster,
+            @Option(names = "--dry-run", description = "only show what would be deleted") boolean dryRun,
+            @Option(names = "--keep-versions", paramLabel = "N", description = "with --dry-run: try this spec.retention.versions for all models") Optional<Integer> versions,
+            @Option(names = "--keep-days", paramLabel = "DAYS", description = "with --dry-run: try this spec.retention.duration for all models") Optional<Integer> days) {
+        String tried = Stream.of(versions.map(count -> "keepVersions=" + count), days.map(count -> "keepDays=" + count))
+                .flatMap(Optional::stream).collect(Collectors.joining("&"));
+        if (!dryRun && !tried.isEmpty()) {
+            throw UserError.usage(
+                    "--keep-versions and --keep-days need --dry-run; to delete by them, set spec.retention in the region's policy");
+        }
+        return StorageReports.ask(cluster, dryRun ? cluster.reader() : cluster.client("admin"),
+                dryRun
+                        ? ApiRequest.get("/v1/storage/prune?" + tried)
+                        : ApiRequest.post("/v1/storage/prune", JsonNodes.object()),
+                (json, out) -> StorageReports.pruned(json, out, dryRun));
+    }
+
+    private static JsonNode files(ApiClient client, Optional<ModelName> model, Optional<VersionId> version,
+            Optional<String> path) {
+        if (path.isPresent() ? model.isPresent() : version.isEmpty()) {
+            throw UserError.usage("give either MODEL and VERSION, or --path");
+        }
+        return path.map(stored -> StoredFiles.at(client, stored))
+                .orElseGet(() -> files(client, model.orElseThrow(), version.orElseThrow()));
     }
 
     private static JsonNode files(ApiClient client, ModelName model, VersionId version) {
@@ -60,70 +122,6 @@ final class ArtifactCommands {
         ArrayNode files = JsonNodes.object().putArray("items");
         found.path("artifacts").forEach(files::add);
         return JsonNodes.object().set("items", files);
-    }
-
-    /** A file that is fetched beside its place. */
-    private record Arriving(Path part, Path to) {}
-
-    /** No file takes its place before all have arrived: a model may load with the weights of another version. */
-    private static void fetch(ApiClient client, JsonNode files, Path directory) {
-        List<Arriving> all = new ArrayList<>();
-        try {
-            for (JsonNode file : files) {
-                Arriving next = prepare(place(Views.text(file, "name"), directory));
-                all.add(next);
-                download(client, file, next.part());
-            }
-            all.forEach(ArtifactCommands::move);
-        } finally {
-            all.forEach(left -> left.part().toFile().delete());
-        }
-    }
-
-    private static void download(ApiClient client, JsonNode file, Path into) {
-        String digest = Views.text(file, "digest");
-        var limit = new RateLimit();
-        for (int repeats = 0;; repeats++) {
-            try {
-                client.fetch("/v1/artifacts/" + digest, into, file.path("size").asLong(),
-                        arrived -> ArtifactFile.of(arrived).digest().equals(digest));
-                return;
-            } catch (UserError e) {
-                if (!limit.waits(repeats, List.of(e))) {
-                    throw e;
-                }
-            }
-        }
-    }
-
-    private static Path place(String name, Path directory) {
-        Path home = WholePath.of(directory);
-        Path to = home.resolve(name).normalize();
-        if (to.equals(home) || !to.startsWith(home)) {
-            throw new UserError(ExitCode.REFUSED, "a file of this version is named '" + name
-                    + "', which leads out of " + directory + "; nothing was written there");
-        }
-        return to;
-    }
-
-    private static Arriving prepare(Path to) {
-        try {
-            Files.createDirectories(to.resolveSibling(""));
-            Path part = Files.createFile(to.resolveSibling("althing-" + UUID.randomUUID() + ".part"));
-            part.toFile().deleteOnExit();
-            return new Arriving(part, to);
-        } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, FileErrors.with(to, e), e);
-        }
-    }
-
-    private static void move(Arriving file) {
-        try {
-            DurableFiles.inherit(file.to(), file.part());
-            Files.move(file.part(), file.to(), StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException e) {
-            throw new UserError(ExitCode.USAGE, FileErrors.with(file.to(), e), e);
-        }
     }
 
     private static void table(JsonNode json, PrintWriter out) {

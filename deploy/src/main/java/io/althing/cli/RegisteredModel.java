@@ -135,7 +135,7 @@ final class RegisteredModel {
         return files;
     }
 
-    private static void collect(Path folder, String prefix, SortedMap<String, Path> files) {
+    static void collect(Path folder, String prefix, SortedMap<String, Path> files) {
         try (DirectoryStream<Path> inside = Files.newDirectoryStream(folder, "[!.]*")) {
             for (Path each : inside) {
                 if (Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)) {

@@ -45,7 +45,7 @@ public final class ApiClient {
     private static final Duration HEAD_START = Duration.ofMillis(300);
     /** Enough for an election. */
     private static final Duration CHOOSING = Duration.ofSeconds(5);
-    private static final int HTTP_OK = 200;
+
     /** A proxy without its node, no quorum, no answer from it in time, or a full disk: another region may do better. */
     private static final Set<Integer> UNAVAILABLE = Stream.concat(ApiProblem.NO_ANSWER.stream(), Stream.of(503, 507))
             .collect(Collectors.toUnmodifiableSet());
@@ -159,7 +159,7 @@ public final class ApiClient {
         }
     }
 
-    private static boolean othersMayDoBetter(ApiResponse answer) {
+    static boolean othersMayDoBetter(ApiResponse answer) {
         return UNAVAILABLE.contains(answer.status()) || answer.errorOfProxy();
     }
 
@@ -332,11 +332,11 @@ public final class ApiClient {
      * @throws UserError if no region gives them, or the file cannot be written
      */
     public void fetch(String path, Path into, long size) {
-        fetch(path, into, size, file -> true);
+        fetch(path, new Download(into, false, bytes -> {}), size, file -> true);
     }
 
     /** Fetches bytes into a file, from the first region whose bytes pass the check. */
-    public void fetch(String path, Path into, long size, Predicate<Path> whole) {
+    public void fetch(String path, Download into, long size, Predicate<Path> whole) {
         StringBuilder tried = new StringBuilder();
         boolean refused = false;
         List<Duration> pauses = new ArrayList<>();
@@ -346,12 +346,12 @@ public final class ApiClient {
                     .timeout(patience.compareTo(PAUSE) < 0 ? patience : PAUSE);
             token.ifPresent(secret -> request.header("Authorization", bearer(secret)));
             try {
-                HttpResponse<Void> answer = new Download(into).send(http, request.build());
-                NoApiException.checkBlank(answer, into.toFile().length());
+                HttpResponse<Void> answer = into.send(http, request.build());
+                NoApiException.checkBlank(answer, into.received());
                 String type = answer.headers().firstValue("Content-Type").orElse("");
                 boolean page = type.startsWith("text/html");
-                boolean given = answer.statusCode() == HTTP_OK && !page;
-                if (given && whole.test(into)) {
+                boolean given = Download.isFile(answer.statusCode(), answer.headers());
+                if (given && into.passes(whole)) {
                     order = inFront(place, places);
                     return;
                 }

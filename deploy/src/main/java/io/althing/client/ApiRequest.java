@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 public record ApiRequest(String method, String path, Body body, Map<String, String> headers, Duration deadline) {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Duration GLANCE = Duration.ofSeconds(2);
-    private static final String BYTES = "application/octet-stream";
+    static final String BYTES = "application/octet-stream";
     /** Bytes a second. */
     private static final long SLOWEST = 64 << 10;
 

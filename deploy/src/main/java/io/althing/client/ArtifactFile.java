@@ -7,9 +7,11 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * A file that becomes an artifact. It is read once for its digest and once to be sent, and may be larger than the memory.
@@ -20,11 +22,13 @@ import java.util.function.Consumer;
 public record ArtifactFile(Path file, String digest, long size) {
     private static final int CHUNK = 1 << 20;
     private static final long LARGE = 16L << 20;
+    /** What nodes take that do not tell their limit. */
     private static final long LARGEST = 4L << 30;
     private static final Set<Integer> NOT_ALLOWED = Set.of(401, 403);
     private static final int TENTHS = 10;
+    private static final int NO_SUCH_PATH = 404;
 
-    /** @throws UserError if the file cannot be read, or no node takes its size */
+    /** @throws UserError if the file cannot be read */
     public static ArtifactFile of(Path file) {
         if (Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file)) {
             throw UserError.usage(file + " is a pipe or a device, which cannot be read twice; save it as a file first");
@@ -33,10 +37,7 @@ public record ArtifactFile(Path file, String digest, long size) {
         if (Files.exists(file) && !file.toFile().exists()) {
             throw UserError.usage("the name of " + file + " is not UTF-8; rename it");
         }
-        if (file.toFile().length() > LARGEST) {
-            throw new UserError(ExitCode.REFUSED, file + " is larger than " + (LARGEST >> 30)
-                    + " GiB, the most that a node takes in one file; save it in smaller parts");
-        }
+
         try (InputStream in = Files.newInputStream(file)) {
             var digest = new DigestInputStream(in, Sha256.begin());
             byte[] chunk = new byte[CHUNK];
@@ -50,7 +51,7 @@ public record ArtifactFile(Path file, String digest, long size) {
         }
     }
 
-    /** Whether sending it takes so long that a refusal is worth asking for first. */
+    /** Whether sending it takes so long that it is worth resuming, and a refusal worth asking for first. */
     public boolean isLarge() {
         return size >= LARGE;
     }
@@ -77,20 +78,55 @@ public record ArtifactFile(Path file, String digest, long size) {
     /** As {@link #store}, even if it is there already, since what is there may be damaged: the node that takes it looks. */
     public String send(ApiClient client, Consumer<String> progress) {
         if (isLarge()) {
+            ApiResponse state = client.send(ResumingUpload.state(this));
+            long most = state.ok() ? state.json().path("maxBytes").asLong() : LARGEST;
+            if (size > most && (state.ok() || state.status() == NO_SUCH_PATH)) {
+                throw new UserError(ExitCode.REFUSED,
+                        file + " has " + size + " bytes, and " + state.region() + " takes " + most
+                                + " in one file; save it in smaller parts, or raise artifacts.maxBytes in node.json");
+            }
+            if (state.ok()) {
+                return resume(client, state.region(), progress);
+            }
             // the client reads no answer before it has sent all; a node looks at the token before the digest
             ApiResponse trial = client.send(ApiRequest.putBytes("/v1/artifacts/none", new byte[0]));
             if (NOT_ALLOWED.contains(trial.status())) {
                 trial.orThrow();
             }
         }
-        String path = "/v1/artifacts/" + digest;
-        var told = new AtomicLong();
-        return client.need(ApiRequest.putFile(path, file, size, sent -> {
-            long tenth = TENTHS * sent / size;
-            if (isLarge() && tenth > told.getAndSet(tenth)) {
-                progress.accept(
-                        "sent " + tenth * TENTHS + " % of " + file.getFileName() + " (" + (size >> 20) + " MiB)");
+        return client.need(ApiRequest.putFile("/v1/artifacts/" + digest, file, size, tenths("sent", 0, progress)))
+                .region();
+    }
+
+    private String resume(ApiClient client, String region, Consumer<String> progress) {
+        List<ApiClient.Place> others = client.places().stream().filter(place -> !place.region().equals(region))
+                .toList();
+        try {
+            ApiResponse answer = new ResumingUpload(this, client.only(region), progress).send();
+            if (others.isEmpty() || !ApiClient.othersMayDoBetter(answer)) {
+                return answer.orThrow().region();
             }
-        })).region();
+        } catch (UserError e) {
+            if (others.isEmpty() || e.exitCode() != ExitCode.UNREACHABLE) {
+                throw e;
+            }
+        }
+        progress.accept(region + " does not take " + file.getFileName() + " now; trying the next region");
+        return send(client.asking(others), progress);
+    }
+
+    /** Is told how many bytes are done, and tells of every further tenth of a large file. */
+    public LongConsumer tenths(String verb, long from, Consumer<String> progress) {
+        if (!isLarge()) {
+            return done -> {};
+        }
+        var told = new AtomicLong(TENTHS * from / size);
+        return done -> {
+            long tenth = TENTHS * done / size;
+            if (tenth > told.getAndSet(tenth)) {
+                progress.accept(
+                        verb + " " + tenth * TENTHS + " % of " + file.getFileName() + " (" + (size >> 20) + " MiB)");
+            }
+        };
     }
 }

@@ -1,23 +1,37 @@
 package io.althing.client;
 
 import io.althing.web.Http;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 
 /** An answer's body on its way into a file. The HTTP client by itself reports a full disk as it reports a broken line. */
 public final class Download {
     private static final int UNAVAILABLE = 503;
+    private static final int OK = 200;
+    private static final int PARTIAL = 206;
+    private static final int LONGEST_ERROR = 64 << 10;
 
     private final Path into;
+    private final boolean resumes;
+    private final LongConsumer progress;
+    private final ByteArrayOutputStream error = new ByteArrayOutputStream();
+    private final AtomicLong received = new AtomicLong();
     private volatile Optional<IOException> unwritten = Optional.empty();
 
     /** The fault lies on this machine, so no other region can do better. */
@@ -29,8 +43,33 @@ public final class Download {
         }
     }
 
-    Download(Path into) {
+    /**
+     * @param resumes whether the bytes in the file are the beginning of the same, unchanging body
+     * @param progress told how many bytes the file has, from the client's threads
+     */
+    public Download(Path into, boolean resumes, LongConsumer progress) {
         this.into = into;
+        this.resumes = resumes;
+        this.progress = progress;
+    }
+
+    static boolean isFile(int status, HttpHeaders headers) {
+        return (status == OK || status == PARTIAL)
+                && !headers.firstValue("Content-Type").orElse("").startsWith("text/html");
+    }
+
+    /** The length of the last answer's body. */
+    long received() {
+        return received.get();
+    }
+
+    /** Deletes a file that fails the check, so that nothing continues it. */
+    boolean passes(Predicate<Path> check) throws IOException {
+        boolean whole = check.test(into);
+        if (!whole) {
+            Files.delete(into);
+        }
+        return whole;
     }
 
     /**
@@ -47,9 +86,9 @@ public final class Download {
         return answer;
     }
 
-    private boolean awaitsKey(HttpResponse<Void> answer) throws IOException {
+    private boolean awaitsKey(HttpResponse<Void> answer) {
         return answer.statusCode() == UNAVAILABLE
-                && new ApiResponse("", UNAVAILABLE, answer.headers(), Files.readAllBytes(into), false).problem()
+                && new ApiResponse("", UNAVAILABLE, answer.headers(), error.toByteArray(), false).problem()
                         .keyAwaited();
     }
 
@@ -64,10 +103,25 @@ public final class Download {
     }
 
     private HttpResponse<Void> once(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
-        try (OutputStream file = open()) {
+        error.reset();
+        received.set(0);
+        try (FileChannel file = open()) {
+            // no range begins behind the last byte
+            long from = Math.max(0, file.size() - 1);
+            HttpRequest asked = from == 0
+                    ? request
+                    : HttpRequest.newBuilder(request, (name, value) -> true).header("Range", "bytes=" + from + "-")
+                            .build();
             try {
-                return Http.send(http, request,
-                        BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> write(file, bytes))));
+                return Http.send(http, asked,
+                        head -> HttpResponse.BodySubscribers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> {
+                            long before = received.getAndAdd(bytes.length);
+                            if (isFile(head.statusCode(), head.headers())) {
+                                write(file, bytes, before + (head.statusCode() == PARTIAL ? from : 0));
+                            } else if (before < LONGEST_ERROR) {
+                                error.writeBytes(bytes);
+                            }
+                        })));
             } catch (IOException e) {
                 if (unwritten.isPresent()) {
                     throw new Unwritable(into, unwritten.orElseThrow());
@@ -77,17 +131,21 @@ public final class Download {
         }
     }
 
-    private OutputStream open() {
+    private FileChannel open() {
         try {
-            return Files.newOutputStream(into);
+            return FileChannel.open(into, StandardOpenOption.CREATE, StandardOpenOption.WRITE,
+                    resumes ? LinkOption.NOFOLLOW_LINKS : StandardOpenOption.TRUNCATE_EXISTING);
         } catch (IOException e) {
             throw new Unwritable(into, e);
         }
     }
 
-    private void write(OutputStream file, byte[] bytes) {
+    private void write(FileChannel file, byte[] bytes, long at) {
         try {
-            file.write(bytes);
+            for (ByteBuffer rest = ByteBuffer.wrap(bytes); rest.hasRemaining();) {
+                file.write(rest, at + rest.position());
+            }
+            progress.accept(at + bytes.length);
         } catch (IOException e) {
             unwritten = Optional.of(e);
             throw new UncheckedIOException(e);

@@ -1,9 +1,13 @@
 package io.althing.client;
 
 import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.concurrent.Flow;
 import java.util.function.LongConsumer;
@@ -15,6 +19,19 @@ final class FileBody {
     /** @param sent told how many bytes have gone, from the client's threads */
     static BodyPublisher of(Path file, LongConsumer sent) throws FileNotFoundException {
         return counted(BodyPublishers.ofFile(file), sent);
+    }
+
+    /** A file from the offset on, for one request. The caller closes it. */
+    static BodyPublisher rest(FileChannel file, long offset, long size, LongConsumer sent) {
+        return offset == size
+                ? BodyPublishers.noBody()
+                : counted(BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> {
+                    try {
+                        return Channels.newInputStream(file.position(offset));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                }), size - offset), bytes -> sent.accept(offset + bytes));
     }
 
     /** Wraps the body to report how many bytes have been sent. */

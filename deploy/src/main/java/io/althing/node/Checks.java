@@ -22,7 +22,8 @@ final class Checks implements AutoCloseable {
     /** What takes longer than a look: in a thread of its own. */
     void every(Duration pause, String what, Runnable work) {
         var unused = thread.scheduleWithFixedDelay(
-                () -> Thread.ofVirtual().name(what).start(() -> take(new Check(what, work))), pause.toMillis(),
+                () -> Thread.ofPlatform().daemon().name(what).start(() -> take(new Check(what, work))),
+                pause.toMillis(),
                 pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -7,6 +7,7 @@ import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.security.OpenId;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,15 +28,67 @@ import java.util.regex.Pattern;
  * @param audit how it signs the audit log
  * @param transport how it proves to its peers who it is
  * @param webhooks who is told of events; the same at every node
+ * @param artifacts how it stores the files of models
  */
 public record NodeConfig(String node, String region,
         Path genesis, Path data,
         Path tokens, Raft raft,
         Api api, Audit audit, Optional<TransportConfig> transport,
-        List<Hook> webhooks) {
+        List<Hook> webhooks, Optional<Artifacts> artifacts) {
     /** @throws IllegalArgumentException if no region can have that name */
     public NodeConfig {
         var unused = new Region(region);
+    }
+
+    /** A node with artifacts on its disk. */
+    public NodeConfig(String node, String region, Path genesis, Path data, Path tokens, Raft raft, Api api, Audit audit,
+            Optional<TransportConfig> transport, List<Hook> webhooks) {
+        this(node, region, genesis, data, tokens, raft, api, audit, transport, webhooks, Optional.empty());
+    }
+
+    /**
+     * The files of models.
+     *
+     * @param maxBytes the largest upload; 4 GiB by default
+     * @param pricePerGibMonth in any currency, for reports
+     */
+    public record Artifacts(Optional<Long> maxBytes, Optional<BigDecimal> pricePerGibMonth, Optional<S3> s3) {
+        /** Checks the numbers. */
+        public Artifacts {
+            if (maxBytes.orElse(1L) < 1) {
+                throw new IllegalArgumentException("maxBytes must be 1 or more");
+            }
+            if (pricePerGibMonth.orElse(BigDecimal.ZERO).signum() < 0) {
+                throw new IllegalArgumentException("pricePerGibMonth must be 0 or more");
+            }
+        }
+    }
+
+    /**
+     * A bucket for artifacts. Credentials are found as the AWS SDK finds them.
+     *
+     * @param url {@code s3://BUCKET} or {@code s3://BUCKET/PREFIX}
+     * @param endpoint a server other than Amazon's
+     * @param cacheBytes how much stays on the disk too; 10 GiB by default
+     */
+    public record S3(String url, String region, Optional<URI> endpoint, Optional<Long> cacheBytes) {
+        /** Checks the addresses and the number. */
+        public S3 {
+            if (!url.matches("s3://[^/\\s]+(/.*)?")) {
+                throw new IllegalArgumentException("url names no bucket; write s3://BUCKET/PREFIX");
+            }
+            if (region.isBlank()) {
+                throw new IllegalArgumentException("region is empty; name the bucket's, such as eu-west-1");
+            }
+            endpoint.ifPresent(server -> ConfigFile.requireAddress("endpoint", server));
+            if (cacheBytes.orElse(0L) < 0) {
+                throw new IllegalArgumentException("cacheBytes must be 0 or more");
+            }
+        }
+    }
+
+    Artifacts storage() {
+        return artifacts.orElseGet(() -> new Artifacts(Optional.empty(), Optional.empty(), Optional.empty()));
     }
 
     /**
@@ -248,6 +301,6 @@ public record NodeConfig(String node, String region,
                 ConfigFile.data(file, config.data),
                 here.resolveSibling(config.tokens), config.raft, config.api.beside(here), config.audit.beside(here),
                 Optional.of(config.toPeers().beside(here)),
-                config.webhooks.stream().map(hook -> hook.beside(here)).toList());
+                config.webhooks.stream().map(hook -> hook.beside(here)).toList(), config.artifacts);
     }
 }

@@ -1,7 +1,6 @@
 package io.althing.node;
 
 import io.althing.artifacts.ArtifactReplicator;
-import io.althing.artifacts.ArtifactStore;
 import io.althing.artifacts.ArtifactSweep;
 import io.althing.artifacts.Confirmation;
 import io.althing.artifacts.Copies;
@@ -35,6 +34,7 @@ import io.althing.registry.Region;
 import io.althing.registry.rules.Registry;
 import io.althing.replica.Admission;
 import io.althing.replica.ReplicaCheck;
+import io.althing.resource.ArtifactServices;
 import io.althing.resource.AuditServices;
 import io.althing.resource.ReplicationGroup;
 import io.althing.resource.Resources;
@@ -160,8 +160,7 @@ public final class NodeMain implements AutoCloseable {
         var tokens = new TokenFile(config.tokens(), new Region(config.region()), clock);
         Peers configured = peers(config);
         List<Webhook> webhooks = webhooks(config);
-        var artifacts = new ArtifactStore(config.data().resolve("artifacts"), ArtifactStore.Limits.leaving(
-                DiskRoom.reserve(config.data().toFile().getTotalSpace()) + DiskReserve.BYTES));
+        var artifacts = NodeArtifacts.open(config, closeStack);
 
         var registry = new Registry(new Ed25519Check());
         var birth = new ClusterBootstrap(genesis, new NodeId(config.node()));
@@ -226,7 +225,9 @@ public final class NodeMain implements AutoCloseable {
                 settings(config),
                 meters);
         server = closeStack.push(ApiServer.start(api,
-                Resources.of(api, artifacts, Copies.ofMajority(peers, store),
+                Resources.of(api,
+                        new ArtifactServices(artifacts, Copies.ofMajority(peers, store),
+                                config.storage().pricePerGibMonth()),
                         new ReplicationGroup(new RaftMembership(raft.raft()), replica),
                         checkpoints, new AuditServices(search, archive), new AgentPages(peers, clock))));
         CertificateWatch.start(raft.raft(), certificates, checks, meters, server::reloadCertificate);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.client.Tokens;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.RandomAccessFile;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,18 +48,6 @@ class FilesNotSentTest {
         Files.createSymbolicLink(folder.resolve("model.onnx.data"), secret("private.txt"));
 
         assertThat(register(2, Files.createSymbolicLink(folder.resolve("model.onnx"), real))).contains("private.txt");
-    }
-
-    @Test
-    void a_file_of_more_than_4_gib_is_named() throws IOException {
-        write("llm/config.json", "{}");
-        Path shard = write("llm/model-1.safetensors", "");
-        try (var sparse = new RandomAccessFile(shard.toFile(), "rw")) {
-            sparse.setLength((4L << 30) + 1);
-        }
-
-        assertThat(register(1, directory.resolve("llm"))).contains("model-1.safetensors is larger than 4 GiB");
-        assertThat(refused(1, "artifact", "put", shard.toString())).contains("larger than 4 GiB");
     }
 
     @Test

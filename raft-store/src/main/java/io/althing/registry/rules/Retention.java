@@ -43,9 +43,18 @@ public final class Retention {
 
     /** Tells the {@link #forgettable} versions without holding the model's versions in memory. Valid as long as the state is. */
     public static Predicate<ModelVersion> forgets(RegistryState state, Region region, ModelName model, Instant now) {
+        return forgets(state, rule(state, region, model), model, now);
+    }
+
+    /** The same under any rule; without one, all versions are kept. */
+    public static Predicate<ModelVersion> forgets(RegistryState state, Optional<RegionPolicy.Retention> rule,
+            ModelName model, Instant now) {
+        if (rule.isEmpty()) {
+            return version -> false;
+        }
         List<VersionId> spared = state.all(Table.TARGETS, model + "/").stream()
                 .flatMap(target -> Stream.concat(servedLast(state, target), cutShort(state, target).stream())).toList();
-        return permits(state, region, model, now).and(version -> !spared.contains(version.version()));
+        return permits(state, rule.get(), model, now).and(version -> !spared.contains(version.version()));
     }
 
     /** A stop retires all versions as ways back, but a person may roll one out again. */
@@ -68,13 +77,14 @@ public final class Retention {
 
     /** Tells the {@link #permitted} versions. */
     static Predicate<ModelVersion> permits(RegistryState state, Region region, ModelName model, Instant now) {
-        Optional<RegionPolicy.Retention> rule = rule(state, region, model);
-        if (rule.isEmpty()) {
-            return version -> false;
-        }
-        Instant young = now.minus(Duration.ofMillis(rule.get().durationMillis()));
+        return rule(state, region, model).map(rule -> permits(state, rule, model, now)).orElse(version -> false);
+    }
+
+    private static Predicate<ModelVersion> permits(RegistryState state, RegionPolicy.Retention rule, ModelName model,
+            Instant now) {
+        Instant young = now.minus(Duration.ofMillis(rule.durationMillis()));
         Set<VersionId> needed = needed(state, model);
-        Predicate<ModelVersion> superseded = superseded(withFiles(state, model).iterator(), rule.get().versions());
+        Predicate<ModelVersion> superseded = superseded(withFiles(state, model).iterator(), rule.versions());
         return version -> !version.artifacts().isEmpty() && version.createdAt().isBefore(young)
                 && !needed.contains(version.version()) && superseded.test(version);
     }

@@ -1,4 +1,4 @@
-package io.althing.backup;
+package io.althing.client;
 
 import java.io.EOFException;
 import java.io.IOException;
