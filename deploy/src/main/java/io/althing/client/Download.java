@@ -44,7 +44,7 @@ public final class Download {
     }
 
     /**
-     * @param resumes whether the bytes in the file are the beginning of the same, unchanging body
+     * @param resumes whether the bytes in the file are the beginning of the same, unchanging body; if not, an error's body is written there too
      * @param progress told how many bytes the file has, from the client's threads
      */
     public Download(Path into, boolean resumes, LongConsumer progress) {
@@ -116,9 +116,10 @@ public final class Download {
                 return Http.send(http, asked,
                         head -> HttpResponse.BodySubscribers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> {
                             long before = received.getAndAdd(bytes.length);
-                            if (isFile(head.statusCode(), head.headers())) {
+                            if (!resumes || isFile(head.statusCode(), head.headers())) {
                                 write(file, bytes, before + (head.statusCode() == PARTIAL ? from : 0));
-                            } else if (before < LONGEST_ERROR) {
+                            }
+                            if (before < LONGEST_ERROR) {
                                 error.writeBytes(bytes);
                             }
                         })));
