@@ -29,6 +29,7 @@ final class AnsweredRollbackHolds implements Promise {
     private final Map<String, Integer> requests = new HashMap<>();
     private final Set<String> failed = new HashSet<>();
     private final ReachedUsers users = new ReachedUsers();
+    private final Map<ModelName, VersionId> lastTaken = new HashMap<>();
     private final List<Region> allRegions;
 
     AnsweredRollbackHolds(List<Region> allRegions) {
@@ -53,6 +54,7 @@ final class AnsweredRollbackHolds implements Promise {
                 .ifPresent(r -> wrong.accept(e.region() + " gets " + r.version()
                         + " by a rollout of before it was taken back, or serving was stopped, there")));
         moment.command().ifPresent(command -> judge(command, moment, wrong));
+        moment.each(Event.ModelRolledBack.class, e -> lastTaken.put(e.model(), e.version()));
         moment.each(Event.VersionQuarantined.class, e -> failed.add(Table.key(e.model(), e.version())));
     }
 
@@ -61,7 +63,7 @@ final class AnsweredRollbackHolds implements Promise {
         if (command instanceof Command.RollbackModel back && back.version().isEmpty()) {
             // a second person who names none means what the first one took back
             moment.each(Event.ModelRolledBack.class, e -> users.newest(e.model())
-                    .filter(newest -> !newest.equals(e.version())
+                    .filter(newest -> !newest.equals(e.version()) && !e.version().equals(lastTaken.get(e.model()))
                             && !failed.contains(Table.key(e.model(), e.version())))
                     .ifPresent(newest -> wrong.accept("a rollback"
                             + " without a version took " + e.version() + " back; the newest that users got is "
