@@ -79,6 +79,7 @@ final class StorageReports {
     }
 
     private static String size(JsonNode json, String field) {
-        return Manifest.size(json.path(field).asLong());
+        long bytes = json.path(field).asLong();
+        return bytes < (1 << 20) ? bytes + " B" : Manifest.size(bytes);
     }
 }

@@ -111,7 +111,7 @@ class S3ArtifactsTest {
         Sha256 empty = put(0);
         Sha256 inParts = put(17 << 20);
         now = now.plusSeconds(600);
-        store.find(small).orElseThrow();
+        assertThat(store.find(small)).isPresent();
         hoursPass();
 
         assertThat(bucket.list()).isEqualTo(Map.of(small, (long) CACHE, empty, 0L, inParts, 17L << 20));
