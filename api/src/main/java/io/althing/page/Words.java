@@ -214,6 +214,10 @@ public final class Words {
             case Event.VersionRenamed e -> Optional.of(e.model() + " " + e.version() + " renamed to " + e.to());
             case Event.VersionDeleted e ->
                 Optional.of(e.model() + " " + e.version() + " deleted" + because(e.reason()));
+            case Event.WebhookStored e -> Optional.empty();
+            case Event.WebhookChanged e ->
+                Optional.of("webhook " + e.name() + (e.active() ? " sends to " + e.host() : " is disabled"));
+            case Event.WebhookDeleted e -> Optional.of("webhook " + e.name() + " deleted");
             case Event.FileStored e -> Optional.of("file " + e.path() + " uploaded");
             case Event.FilesDeleted e ->
                 Optional.of((e.files() == 1 ? "a file" : e.files() + " files") + " deleted at " + e.path());

@@ -4,14 +4,24 @@ import java.util.regex.Pattern;
 
 /** The name of a movable pointer to a version of a model. */
 public record AliasName(String value) implements Comparable<AliasName> {
-    private static final Pattern SHAPE = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,63}");
+    private static final Pattern SHAPE = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,254}");
+    private static final Pattern FIRST_SHAPE = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,63}");
 
-    /** @throws IllegalArgumentException if the text is not an alias: a letter, then up to 63 letters, digits, dots, dashes or underscores */
+    /** @throws IllegalArgumentException if the text is not an alias: up to 255 letters, digits, dots, dashes or underscores, with no dot in front */
     public AliasName {
-        if (!SHAPE.matcher(value).matches()) {
+        if (!is(value)) {
             throw new IllegalArgumentException("'" + value
-                    + "' is not an alias: a letter, then up to 63 letters, digits, dots, dashes or underscores");
+                    + "' is not an alias: up to 255 letters, digits, dots, dashes or underscores, with no dot in front");
         }
+    }
+
+    public static boolean is(String text) {
+        return SHAPE.matcher(text).matches();
+    }
+
+    /** The lowest {@link FeatureLevel} whose builds can read the name. */
+    int level() {
+        return FIRST_SHAPE.matcher(value).matches() ? FeatureLevel.FIRST : FeatureLevel.CATALOG;
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Commands that describe, rename and delete models and versions, and that keep uploaded files by path. None changes what a region serves. */
+/** Commands that describe, rename and delete models and versions, and that keep uploaded files and webhooks. None changes what a region serves. */
 public sealed interface CatalogCommand extends Command.OfCatalog {
     /** The most characters of a description, and of a model's tag. */
     int TEXT = 5000;
@@ -52,7 +52,8 @@ public sealed interface CatalogCommand extends Command.OfCatalog {
     record DeleteModel(ModelName model, @MaxSize(1000) String reason) implements CatalogCommand, OnModel {}
 
     /**
-     * Registers a version with its tags. It can be rolled out only if it has files, inputs and outputs.
+     * Registers a version with its tags. It can be rolled out only if it has files, inputs and outputs. The expected revision is the number of the
+     * last version of the same {@link Origin#request}, or 0.
      *
      * @param version empty for the model's next number
      * @param artifacts none if the files are only at the origin's source
@@ -102,4 +103,16 @@ public sealed interface CatalogCommand extends Command.OfCatalog {
     /** Deletes a file, or the first {@link StoredFile#AT_ONCE} files under a folder. Versions keep the bytes that they name. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.CATALOG)
     record DeleteFiles(@MaxSize(1024) String path) implements OfFiles {}
+
+    /**
+     * Creates or replaces a webhook.
+     *
+     * @param host of its address; the audit log has no more of that
+     * @param from the first audit entry that it is told of, unless it is active already
+     */
+    @CommandRule(by = By.ADMIN, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record PutWebhook(Subscription subscription, String host, long from) implements CatalogCommand {}
+
+    @CommandRule(by = By.ADMIN, effect = Effect.SAFE, since = FeatureLevel.CATALOG)
+    record DeleteWebhook(String id) implements CatalogCommand {}
 }

@@ -13,7 +13,7 @@ import java.util.SortedMap;
 public sealed interface Event {
     /** The events that stand in no audit log. */
     Set<Class<? extends Event>> HOUSEKEEPING = Set.of(TimePassed.class, DeliveryNoted.class, RegionHeard.class,
-            AgentsHeard.class);
+            AgentsHeard.class, WebhookStored.class);
 
     record ClusterFormed(Genesis genesis) implements Event {}
 
@@ -308,6 +308,13 @@ public sealed interface Event {
 
     /** @param files how many; a folder that had {@link StoredFile#AT_ONCE} may have more */
     record FilesDeleted(String path, int files) implements Event {}
+
+    record WebhookStored(Subscription subscription) implements Event {}
+
+    /** What the audit log has of a {@link WebhookStored}. */
+    record WebhookChanged(String id, String name, String host, List<String> events, boolean active) implements Event {}
+
+    record WebhookDeleted(String id, String name) implements Event {}
 
     /** Whether the event belongs in the audit log; what only keeps the machine running does not. */
     default boolean audited() {

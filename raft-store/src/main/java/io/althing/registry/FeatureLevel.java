@@ -166,6 +166,12 @@ public final class FeatureLevel {
 
     /** The level a command came with. */
     public static int of(Command command) {
+        if (command instanceof Command.MoveAlias move) {
+            return move.alias().level();
+        }
+        if (command instanceof Command.DeleteAlias delete) {
+            return delete.alias().level();
+        }
         return hasOptionalInput(command) ? CATALOG : CommandRules.since(command);
     }
 

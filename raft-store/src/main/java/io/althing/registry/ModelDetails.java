@@ -12,6 +12,9 @@ import java.util.Optional;
  * @param edited log index of the last change of its description or owner, else 0. Rollbacks read the model's own revision, so edits leave that
  */
 public record ModelDetails(ModelName model, Optional<String> title, long lastNumber, Instant updatedAt, long edited) {
+    /** Names a model in an index. */
+    public record Ref(ModelName model) {}
+
     /** The revision that callers see and compare. */
     public long revision(Model of) {
         return Math.max(of.revision(), edited);

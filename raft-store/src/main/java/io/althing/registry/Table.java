@@ -48,9 +48,13 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<Freeze> FREEZES = audited("freeze", Freeze.class);
     public static final Table<Question> QUESTIONS = audited("question", Question.class);
     public static final Table<ModelDetails> MODEL_DETAILS = audited("model-details", ModelDetails.class);
+    /** Under {@link ModelDetails#called}. */
+    public static final Table<ModelDetails.Ref> MODELS_BY_TITLE = audited("model-by-title", ModelDetails.Ref.class);
     public static final Table<VersionDetails> VERSION_DETAILS = audited("version-details", VersionDetails.class);
     public static final Table<VersionRef> VERSIONS_BY_STAGE = audited("version-by-stage", VersionRef.class);
     public static final Table<VersionRef> VERSIONS_BY_RUN = audited("version-by-run", VersionRef.class);
+    /** The last version of each model and {@link Origin#request}. */
+    public static final Table<VersionRef> VERSIONS_BY_REQUEST = audited("version-by-request", VersionRef.class);
     /** Names that deleted or renamed versions had, if their model had a rollout by then. */
     public static final Table<VersionRef> FORMER_VERSIONS = audited("former-version", VersionRef.class);
     public static final Table<StoredFile> FILES = audited("file", StoredFile.class);
@@ -60,6 +64,8 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<RegionAgents> AGENTS = housekeeping("agents", RegionAgents.class);
     public static final Table<Blob> BLOBS = audited("blob", Blob.class);
     public static final Table<Delivery> DELIVERIES = housekeeping("delivery", Delivery.class);
+    public static final Table<Subscription.Stored> SUBSCRIPTIONS = housekeeping("subscription",
+            Subscription.Stored.class);
     public static final Table<Clock> CLOCK = housekeeping("clock", Clock.class);
     public static final Table<RequestMemory> REQUESTS = housekeeping("request", RequestMemory.class);
     public static final Table<RequestMemory.Slot> REQUEST_QUEUE = housekeeping("request-queue",
@@ -79,12 +85,13 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
                 GENESIS,
                 GLOBAL_POLICIES, HEARTBEATS,
                 JOURNAL_MARKS, LAST_ROLLBACKS, LATEST_ROLLOUTS, LEFTOVERS, LOGGED_MODELS, MEMBERS, MODELS,
-                MODEL_DETAILS, OPEN_ROLLBACK_VOTES,
+                MODELS_BY_TITLE, MODEL_DETAILS, OPEN_ROLLBACK_VOTES,
                 PINNED_GLOBALS, PINNED_POLICIES,
                 POLICY_STATE, QUESTIONS, REGIONS, REGION_POLICIES,
-                REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SERVED, TAGS,
+                REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SERVED,
+                SUBSCRIPTIONS, TAGS,
                 TARGETS, TOKENS,
-                VERSIONS, VERSIONS_BY_RUN, VERSIONS_BY_STAGE, VERSION_DETAILS,
+                VERSIONS, VERSIONS_BY_REQUEST, VERSIONS_BY_RUN, VERSIONS_BY_STAGE, VERSION_DETAILS,
                 VOTES);
     }
 

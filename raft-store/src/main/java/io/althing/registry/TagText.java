@@ -15,7 +15,13 @@ public record TagText(@MaxSize(250) String key, @MaxSize(100_000) String value) 
      * @param value empty if {@code blob} names it
      * @param blob digest of the value in UTF-8
      */
-    public record Recorded(String key, Optional<String> value, Optional<Sha256> blob) {}
+    public record Recorded(String key, Optional<String> value, Optional<Sha256> blob) {
+        /** The value, wherever it is kept. */
+        public String text(RegistryState state) {
+            return value.orElseGet(() -> blob.flatMap(digest -> state.get(Table.BLOBS, digest.value()))
+                    .map(kept -> new String(kept.bytes(), StandardCharsets.UTF_8)).orElse(""));
+        }
+    }
 
     public Recorded recorded() {
         Optional<Sha256> digest = blob().map(Blob::digest);

@@ -1,6 +1,7 @@
 package io.althing.registry;
 
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -9,8 +10,8 @@ import java.util.TreeMap;
 /**
  * What the catalog adds to a {@link ModelVersion}; agents do not get it. Each version has it from {@link FeatureLevel#CATALOG} on.
  *
- * @param number orders the model's versions: the version's name if that is a {@linkplain VersionId#number number}, else one more than the
- *        highest before. Two versions may share it
+ * @param number orders the model's versions, and names the version to MLflow's clients: its name if that is a {@linkplain VersionId#number number}
+ *        that no other version has, else one more than the highest before
  * @param run that of its lineage
  * @param registeredBy known if {@link CatalogCommand.AddVersion} registered it
  * @param updatedAt the last change of its name, description or stage
@@ -21,6 +22,24 @@ public record VersionDetails(ModelName model, VersionId version, long number, De
         Instant createdAt, Instant updatedAt, long edited) {
     public VersionDetails {
         tags = Collections.unmodifiableSortedMap(new TreeMap<>(tags));
+    }
+
+    /** The model's version that has the number. */
+    public static Optional<VersionDetails> numbered(RegistryState state, ModelName model, long number) {
+        return state.get(Table.VERSION_DETAILS, Table.key(model, number)).filter(named -> named.number == number)
+                .or(() -> Arrays.stream(DeclaredStage.values())
+                        .flatMap(
+                                stage -> state
+                                        .all(Table.VERSIONS_BY_STAGE,
+                                                ofStage(model, stage) + Table.ordinal(Long.MAX_VALUE - number))
+                                        .stream())
+                        .findFirst().flatMap(ref -> state.get(Table.VERSION_DETAILS, ref.key())));
+    }
+
+    /** The model's last version that was registered by this {@link Origin#request}. */
+    public static Optional<VersionDetails> requested(RegistryState state, ModelName model, Sha256 request) {
+        return state.get(Table.VERSIONS_BY_REQUEST, Table.key(model, request))
+                .flatMap(ref -> state.get(Table.VERSION_DETAILS, ref.key()));
     }
 
     /** Its key in {@link Table#VERSIONS_BY_STAGE}: under {@link #ofStage}, the highest number first. */

@@ -13,6 +13,7 @@ import io.althing.registry.rules.RegionView;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Models and versions are described, renamed and deleted without harm to what regions serve. */
@@ -180,5 +181,15 @@ public class CatalogStoryTest {
         town.does(OPERATOR, new CatalogCommand.DeleteFiles("team"));
         assertThat(town.state().all(Table.FILES, "")).extracting(StoredFile::path).containsExactly("team-b/notes");
         assertThat(town.state().all(Table.LOGGED_MODELS, "")).isEmpty();
+    }
+
+    @Test
+    void no_two_versions_of_a_model_share_a_number() {
+        town.does(OPERATOR, Town.version(new VersionId("2")));
+        town.does(OPERATOR, Town.version(new VersionId("9")));
+
+        assertThat(Stream.of(2, 4, 9)
+                .map(number -> VersionDetails.numbered(town.state(), DIGITS, number).orElseThrow().version().value()))
+                .containsExactly("v2", "2", "9");
     }
 }

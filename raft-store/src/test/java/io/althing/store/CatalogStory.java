@@ -4,12 +4,15 @@ import static io.althing.registry.Town.OPERATOR;
 
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.CatalogStoryTest;
+import io.althing.registry.Command;
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.ModelName;
 import io.althing.registry.Sha256;
+import io.althing.registry.Subscription;
 import io.althing.registry.TagText;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.GovernedAlias;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +40,10 @@ final class CatalogStory {
         town.does(OPERATOR, new CatalogCommand.DeleteModel(new ModelName("churn"), "a trial"));
         town.does(OPERATOR, new CatalogCommand.PutFile("team/MLmodel", Sha256.of("bytes"), 5));
         town.does(OPERATOR, new CatalogCommand.DeleteFiles("team"));
+        town.does(Town.ADMIN, new CatalogCommand.PutWebhook(new Subscription("1", "ci", "", "https://ci.example/hook",
+                List.of("model_version.created"), Optional.of("secret"), true), "ci.example", 7));
+        town.does(Town.ADMIN, new CatalogCommand.DeleteWebhook("1"));
+        town.does(OPERATOR, new Command.SetTag(Town.DIGITS, GovernedAlias.TAG, "1st"));
         return town;
     }
 }

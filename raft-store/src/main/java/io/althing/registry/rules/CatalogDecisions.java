@@ -46,6 +46,8 @@ final class CatalogDecisions {
                 withVersion(context, c.model(), c.version(), version -> Removals.rename(context, c));
             case CatalogCommand.DeleteVersion c ->
                 withVersion(context, c.model(), c.version(), version -> Removals.delete(context, c));
+            case CatalogCommand.PutWebhook c -> Subscriptions.put(context, c);
+            case CatalogCommand.DeleteWebhook c -> Subscriptions.delete(context, c);
             case CatalogCommand.PutFile c -> FileDecisions.put(context, c);
             case CatalogCommand.DeleteFiles c -> FileDecisions.delete(context, c);
         };
@@ -157,6 +159,9 @@ final class CatalogDecisions {
             return DecisionContext.invalid("artifacts", "[]", "a version needs at least one artifact, or a source");
         }
         Optional<Outcome> refusal = ModelDecisions.taken(context, model, version)
+                .or(() -> command.origin().request().flatMap(request -> context.stale("request", request,
+                        VersionDetails.requested(context.state(), model, request).map(VersionDetails::number)
+                                .orElse(0L))))
                 .or(() -> ModelDecisions.unknownParent(context, model, command.lineage()))
                 .or(() -> unfitVersionTags(new TreeMap<>(), command.tags(), List.of()));
         if (refusal.isPresent()) {

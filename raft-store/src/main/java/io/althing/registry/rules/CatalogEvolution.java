@@ -15,7 +15,6 @@ import io.althing.registry.Tag;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +29,10 @@ final class CatalogEvolution {
     /** Gives every model and version its details, when the cluster reaches {@link FeatureLevel#CATALOG}. */
     static void begun(Draft draft) {
         draft.all(Table.MODELS, "").forEach(model -> created(draft, model.name(), model.createdAt()));
-        draft.all(Table.VERSIONS, "").stream().sorted(Comparator.comparing(ModelVersion::createdAt))
+        draft.all(Table.VERSIONS, "").stream()
+                .sorted(Comparator
+                        .<ModelVersion>comparingLong(version -> version.version().number().orElse(Long.MAX_VALUE))
+                        .thenComparing(ModelVersion::createdAt))
                 .forEach(version -> registered(draft, version));
     }
 
@@ -38,12 +40,14 @@ final class CatalogEvolution {
         if (FeatureLevel.agreed(draft) >= FeatureLevel.CATALOG) {
             draft.put(Table.MODEL_DETAILS, model.value(),
                     new ModelDetails(model, Optional.empty(), lastNumber(draft, model), at, 0));
+            draft.put(Table.MODELS_BY_TITLE, model.value(), new ModelDetails.Ref(model));
         }
     }
 
     static void registered(Draft draft, ModelVersion version) {
         if (FeatureLevel.agreed(draft) >= FeatureLevel.CATALOG) {
-            long number = version.version().number().orElse(lastNumber(draft, version.model()) + 1);
+            long number = freeNumber(draft, version.model(), version.version())
+                    .orElse(lastNumber(draft, version.model()) + 1);
             put(draft, new VersionDetails(version.model(), version.version(), number, DeclaredStage.NONE,
                     new TreeMap<>(), Origin.NONE, version.lineage().run(), Optional.empty(), version.createdAt(),
                     version.createdAt(), 0));
@@ -51,7 +55,14 @@ final class CatalogEvolution {
         }
     }
 
+    private static Optional<Long> freeNumber(Draft draft, ModelName model, VersionId name) {
+        return name.number().filter(
+                number -> number > lastNumber(draft, model) || VersionDetails.numbered(draft, model, number).isEmpty());
+    }
+
     static void titled(Draft draft, Event.ModelTitled event) {
+        draft.delete(Table.MODELS_BY_TITLE, event.model().value());
+        draft.put(Table.MODELS_BY_TITLE, event.title(), new ModelDetails.Ref(event.model()));
         draft.update(Table.MODEL_DETAILS, event.model().value(),
                 old -> new ModelDetails(old.model(), Optional.of(event.title()), old.lastNumber(), old.updatedAt(),
                         old.edited()));
@@ -75,6 +86,7 @@ final class CatalogEvolution {
                 new Model(to, old.description(), old.owner(), old.createdAt(), at.index())));
         draft.put(Table.MODEL_DETAILS, to.value(),
                 new ModelDetails(to, Optional.empty(), lastNumber(draft, event.model()), at.time(), 0));
+        draft.put(Table.MODELS_BY_TITLE, to.value(), new ModelDetails.Ref(to));
         tags.forEach(tag -> draft.put(Table.TAGS, Table.key(to, tag.key()),
                 new Tag(to, tag.key(), tag.value(), at.index())));
         aliases.forEach(alias -> draft.put(Table.ALIASES, Table.key(to, alias.name()),
@@ -89,6 +101,8 @@ final class CatalogEvolution {
         draft.all(Table.ALIASES, prefix).forEach(alias -> draft.delete(Table.ALIASES, Table.key(model, alias.name())));
         draft.all(Table.VERSION_DETAILS, prefix).forEach(version -> remove(draft, version));
         draft.delete(Table.MODELS, model.value());
+        draft.get(Table.MODEL_DETAILS, model.value())
+                .ifPresent(old -> draft.delete(Table.MODELS_BY_TITLE, old.called()));
         if (!Removals.hadRollout(draft, model)) {
             draft.delete(Table.MODEL_DETAILS, model.value());
         }
@@ -97,6 +111,9 @@ final class CatalogEvolution {
     static void originRecorded(Draft draft, Event.OriginRecorded event) {
         draft.update(Table.VERSION_DETAILS, Table.key(event.model(), event.version()),
                 old -> old.from(event.origin(), event.by()));
+        event.origin().request()
+                .ifPresent(request -> draft.put(Table.VERSIONS_BY_REQUEST, Table.key(event.model(), request),
+                        new VersionRef(event.model(), event.version())));
     }
 
     static void described(Draft draft, Event.VersionDescribed event, Applied at) {
@@ -108,9 +125,7 @@ final class CatalogEvolution {
     static void tagged(Draft draft, Event.VersionTagged event, Applied at) {
         draft.update(Table.VERSION_DETAILS, Table.key(event.model(), event.version()), old -> {
             var tags = new TreeMap<>(old.tags());
-            event.tags().forEach(tag -> tags.put(tag.key(), tag.value().orElseGet(() -> tag.blob()
-                    .flatMap(digest -> draft.get(Table.BLOBS, digest.value()))
-                    .map(blob -> new String(blob.bytes(), StandardCharsets.UTF_8)).orElse(""))));
+            event.tags().forEach(tag -> tags.put(tag.key(), tag.text(draft)));
             event.deleted().forEach(tags::remove);
             return old.tagged(tags, at);
         });
@@ -132,7 +147,7 @@ final class CatalogEvolution {
 
     static void renamed(Draft draft, Event.VersionRenamed event, Applied at) {
         draft.get(Table.VERSION_DETAILS, Table.key(event.model(), event.version())).ifPresent(old -> {
-            long number = event.to().number().orElse(old.number());
+            long number = freeNumber(draft, event.model(), event.to()).orElse(old.number());
             copy(draft, old, old.named(event.model(), event.to(), number, at), at);
             remove(draft, old);
             touch(draft, event.model(), number, at.time());
@@ -165,6 +180,9 @@ final class CatalogEvolution {
         draft.delete(Table.VERSION_DETAILS, ref.key());
         draft.delete(Table.VERSIONS_BY_STAGE, details.stageKey());
         details.runKey().ifPresent(key -> draft.delete(Table.VERSIONS_BY_RUN, key));
+        details.origin().request().map(request -> Table.key(details.model(), request))
+                .filter(key -> draft.get(Table.VERSIONS_BY_REQUEST, key).equals(Optional.of(ref)))
+                .ifPresent(key -> draft.delete(Table.VERSIONS_BY_REQUEST, key));
         if (Removals.hadRollout(draft, details.model())) {
             draft.put(Table.FORMER_VERSIONS, ref.key(), ref);
         }
@@ -176,6 +194,7 @@ final class CatalogEvolution {
 
     private static void touch(Draft draft, ModelName model, long number, Instant at) {
         draft.update(Table.MODEL_DETAILS, model.value(),
-                old -> new ModelDetails(model, old.title(), Math.max(old.lastNumber(), number), at, old.edited()));
+                old -> new ModelDetails(model, old.title(), Math.max(old.lastNumber(), number),
+                        at.isAfter(old.updatedAt()) ? at : old.updatedAt(), old.edited()));
     }
 }

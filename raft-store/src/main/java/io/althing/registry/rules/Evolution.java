@@ -5,7 +5,6 @@ import io.althing.registry.Applied;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.Deadline;
-import io.althing.registry.Delivery;
 import io.althing.registry.Event;
 import io.althing.registry.Excuse;
 import io.althing.registry.FeatureLevel;
@@ -57,7 +56,7 @@ final class Evolution {
             case Event.LocalRollbackReported e -> LocalRollbacks.reported(draft, e);
             case Event.TokenIssued e -> draft.put(Table.TOKENS, e.token().sha256().value(), e.token());
             case Event.TokenRevoked e -> draft.delete(Table.TOKENS, e.sha256().value());
-            case Event.DeliveryNoted e -> draft.put(Table.DELIVERIES, e.webhook(), new Delivery(e.webhook(), e.next()));
+            case Event.DeliveryNoted e -> Subscriptions.noted(draft, e);
             case Event.TimePassed e -> draft.put(Table.CLOCK, Table.ONLY, new Clock(at.time(), e.agreedMillis()));
             case Event.ModelCreated e -> {
                 draft.put(Table.MODELS, e.model().value(),
@@ -74,6 +73,10 @@ final class Evolution {
             case Event.StageDeclared e -> CatalogEvolution.declared(draft, e, at);
             case Event.VersionRenamed e -> CatalogEvolution.renamed(draft, e, at);
             case Event.VersionDeleted e -> CatalogEvolution.deleted(draft, e, at);
+            case Event.WebhookStored e -> Subscriptions.stored(draft, e.subscription(), at);
+            case Event.WebhookChanged e -> {
+            }
+            case Event.WebhookDeleted e -> Subscriptions.deleted(draft, e.id());
             case Event.FileStored e -> FileDecisions.stored(draft, e, at);
             case Event.FilesDeleted e -> FileDecisions.deleted(draft, e);
             case Event.TagSet e -> draft.put(Table.TAGS, Table.key(e.model(), e.key()),

@@ -89,6 +89,12 @@ final class ModelDecisions {
     /** An operator must not be able to choose a policy under which nobody else has to agree. */
     static Optional<Outcome> sparesApprovals(DecisionContext context, ModelName model, String key,
             Optional<String> value) {
+        Optional<Outcome> ungoverned = key.equals(GovernedAlias.TAG) && context.follows(FeatureLevel.CATALOG)
+                ? GovernedAlias.unfitTag(context, model, value)
+                : Optional.empty();
+        if (ungoverned.isPresent()) {
+            return ungoverned;
+        }
         if (context.actor().has(Actor.Role.ADMIN) || !context.follows(FeatureLevel.REGIONS)) {
             return Optional.empty();
         }
@@ -215,15 +221,17 @@ final class ModelDecisions {
         }
         String key = Table.key(command.model(), command.alias());
         long revision = context.state().get(Table.ALIASES, key).map(Alias::revision).orElse(0L);
-        return context.staleOrBlind("alias", key, revision).orElseGet(
-                () -> DecisionContext
-                        .accept(new Event.AliasMoved(command.model(), command.alias(), command.version())));
+        return GovernedAlias.refusal(context.state(), command.model(), command.alias())
+                .or(() -> context.staleOrBlind("alias", key, revision)).orElseGet(
+                        () -> DecisionContext
+                                .accept(new Event.AliasMoved(command.model(), command.alias(), command.version())));
     }
 
     static Outcome deleteAlias(DecisionContext context, Command.DeleteAlias command) {
         String key = Table.key(command.model(), command.alias());
         return context.state().get(Table.ALIASES, key)
-                .map(alias -> context.staleOrBlind("alias", key, alias.revision())
+                .map(alias -> GovernedAlias.refusal(context.state(), command.model(), command.alias())
+                        .or(() -> context.staleOrBlind("alias", key, alias.revision()))
                         .orElseGet(
                                 () -> DecisionContext.accept(new Event.AliasDeleted(command.model(), command.alias()))))
                 .orElseGet(() -> DecisionContext.noSuch("alias", key));

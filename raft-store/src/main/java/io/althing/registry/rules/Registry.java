@@ -87,7 +87,7 @@ public final class Registry {
         var context = new DecisionContext(state, proposal, at, signatures);
         return proposal.command() instanceof Command.Tick tick
                 ? evolved(state, proposal, at,
-                        RolloutEnd.after(context, ClusterDecisions.tick(context, tick, deadlines)))
+                        completed(context, ClusterDecisions.tick(context, tick, deadlines)))
                 : apply(state, proposal, at);
     }
 
@@ -109,7 +109,11 @@ public final class Registry {
             return DecisionContext.refuse(early.get());
         }
         var context = new DecisionContext(state, proposal, at, signatures);
-        return RolloutEnd.after(context, dispatch(context, command));
+        return completed(context, dispatch(context, command));
+    }
+
+    private static Outcome completed(DecisionContext context, Outcome outcome) {
+        return GovernedAlias.after(context, RolloutEnd.after(context, outcome));
     }
 
     private static Outcome dispatch(DecisionContext context, Command command) {

@@ -1,0 +1,96 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Actor;
+import io.althing.registry.AliasName;
+import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelName;
+import io.althing.registry.Outcome;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
+import io.althing.registry.Table;
+import io.althing.registry.Tag;
+import io.althing.registry.VersionId;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/** The alias that a model's tag {@value #TAG} names. No person moves it: it follows the version that the regions serve as stable. */
+public final class GovernedAlias {
+    public static final String TAG = "althing.governed-alias";
+
+    private GovernedAlias() {}
+
+    public static Optional<AliasName> of(RegistryState state, ModelName model) {
+        return FeatureLevel.agreed(state) < FeatureLevel.CATALOG
+                ? Optional.empty()
+                : state.get(Table.TAGS, Table.key(model, TAG)).map(Tag::value).filter(AliasName::is)
+                        .map(AliasName::new);
+    }
+
+    /** Why a person cannot move or delete the alias. */
+    static Optional<Outcome> refusal(RegistryState state, ModelName model, AliasName alias) {
+        return of(state, model).filter(alias::equals).map(governed -> DecisionContext.notNow("governed-alias",
+                "the alias " + alias + " follows what the regions serve, by the tag " + TAG
+                        + ". To move it: althing rollout start "
+                        + model + " VERSION, or althing rollback " + model));
+    }
+
+    /** Why the caller cannot give the tag this value, or delete it. */
+    static Optional<Outcome> unfitTag(DecisionContext context, ModelName model, Optional<String> value) {
+        if (value.filter(text -> !AliasName.is(text)).isPresent()) {
+            return Optional.of(DecisionContext.invalid(TAG, value.get(), "name one alias, such as champion"));
+        }
+        return of(context.state(), model)
+                .filter(alias -> !context.actor().has(Actor.Role.ADMIN) && !value.equals(Optional.of(alias.value())))
+                .map(alias -> DecisionContext.refuse(new Rejection.NotPermitted(context.actor().id(),
+                        context.proposal().command().getClass().getSimpleName(),
+                        "without the tag " + TAG + ", the alias " + alias
+                                + " of " + model + " could be moved without a rollout; ask an admin to change it")));
+    }
+
+    /** The outcome with the moves of aliases that follow from it. */
+    static Outcome after(DecisionContext context, Outcome outcome) {
+        if (!(outcome instanceof Outcome.Accepted accepted)) {
+            return outcome;
+        }
+        var models = new TreeSet<ModelName>();
+        for (Event event : accepted.events()) {
+            if (event instanceof Event.TargetChanged e && of(context.state(), e.model()).isPresent()) {
+                models.add(e.model());
+            } else if (event instanceof Event.VersionQuarantined e && of(context.state(), e.model()).isPresent()) {
+                models.add(e.model());
+            } else if (event instanceof Event.TagSet e && e.key().equals(TAG)) {
+                models.add(e.model());
+            }
+        }
+        if (models.isEmpty()) {
+            return outcome;
+        }
+        var story = new PendingEvents(context);
+        story.addAll(accepted.events());
+        models.forEach(model -> of(story.state(), model).flatMap(alias -> move(story.state(), model, alias))
+                .ifPresent(story::add));
+        return story.accepted();
+    }
+
+    /** It stays while a region that takes part in rollouts has its version as the stable one. Then it takes that of most such regions. */
+    private static Optional<Event> move(RegistryState state, ModelName model, AliasName alias) {
+        List<VersionId> stable = state.all(Table.TARGETS, model + "/").stream()
+                .filter(target -> Regions.present(state, target.region()) && Regions.takesPart(state, target.region()))
+                .flatMap(target -> target.stable().stream())
+                .filter(version -> state.get(Table.VERSIONS, Table.key(model, version))
+                        .filter(row -> row.quarantine().isEmpty()).isPresent())
+                .toList();
+        if (state.get(Table.ALIASES, Table.key(model, alias)).filter(row -> stable.contains(row.version()))
+                .isPresent()) {
+            return Optional.empty();
+        }
+        return stable.stream()
+                .max(Comparator.<VersionId>comparingInt(version -> Collections.frequency(stable, version))
+                        .thenComparing(Comparator.reverseOrder()))
+                .map(version -> new Event.AliasMoved(model, alias, version));
+    }
+}

@@ -1,0 +1,63 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Applied;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Delivery;
+import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Outcome;
+import io.althing.registry.Subscription;
+import io.althing.registry.Table;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Webhooks that the registry keeps. */
+final class Subscriptions {
+    private Subscriptions() {}
+
+    static Outcome put(DecisionContext context, CatalogCommand.PutWebhook command) {
+        Subscription next = command.subscription();
+        Optional<Subscription.Stored> present = context.state().get(Table.SUBSCRIPTIONS, next.id());
+        if (present.isEmpty() && context.state().all(Table.SUBSCRIPTIONS, "").size() >= Subscription.MOST) {
+            return DecisionContext.notNow("too-many-webhooks",
+                    "there are " + Subscription.MOST + " webhooks already; delete one first");
+        }
+        List<Event> events = new ArrayList<>(List.of(new Event.WebhookStored(next),
+                new Event.WebhookChanged(next.id(), next.name(), command.host(), next.events(), next.active())));
+        if (present.filter(stored -> stored.subscription().active()).isEmpty()) {
+            events.add(new Event.DeliveryNoted(Subscription.receiver(next.id()), command.from()));
+        }
+        return context.stale("webhook", next.id(), present.map(Subscription.Stored::revision).orElse(0L))
+                .orElseGet(() -> DecisionContext.accept(events));
+    }
+
+    static Outcome delete(DecisionContext context, CatalogCommand.DeleteWebhook command) {
+        return context.state().get(Table.SUBSCRIPTIONS, command.id())
+                .map(stored -> DecisionContext
+                        .accept(new Event.WebhookDeleted(command.id(), stored.subscription().name())))
+                .orElseGet(() -> DecisionContext.noSuch("webhook", command.id()));
+    }
+
+    static void stored(Draft draft, Subscription next, Applied at) {
+        Instant created = draft.get(Table.SUBSCRIPTIONS, next.id()).map(Subscription.Stored::createdAt)
+                .orElse(at.time());
+        draft.put(Table.SUBSCRIPTIONS, next.id(), new Subscription.Stored(next, created, at.time(), at.index()));
+    }
+
+    /** A late note must not undo a new activation, or the receiver would hear of the time in which it was disabled. */
+    static void noted(Draft draft, Event.DeliveryNoted event) {
+        boolean late = FeatureLevel.agreed(draft) >= FeatureLevel.CATALOG
+                && draft.get(Table.DELIVERIES, event.webhook()).filter(noted -> noted.next() > event.next())
+                        .isPresent();
+        if (!late) {
+            draft.put(Table.DELIVERIES, event.webhook(), new Delivery(event.webhook(), event.next()));
+        }
+    }
+
+    static void deleted(Draft draft, String id) {
+        draft.delete(Table.SUBSCRIPTIONS, id);
+        draft.delete(Table.DELIVERIES, Subscription.receiver(id));
+    }
+}

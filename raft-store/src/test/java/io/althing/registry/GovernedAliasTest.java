@@ -1,0 +1,64 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.ADMIN;
+import static io.althing.registry.Town.DIGITS;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.V1;
+import static io.althing.registry.Town.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.rules.GovernedAlias;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class GovernedAliasTest {
+    private static final AliasName CHAMPION = new AliasName("champion");
+
+    private final Town town = Town.serving();
+
+    GovernedAliasTest() {
+        town.does(OPERATOR, new Command.SetTag(DIGITS, GovernedAlias.TAG, CHAMPION.value()));
+    }
+
+    private VersionId champion() {
+        return town.state().get(Table.ALIASES, Table.key(DIGITS, CHAMPION)).orElseThrow().version();
+    }
+
+    @Test
+    void it_moves_when_all_regions_have_the_new_version_and_returns_with_the_rollback() {
+        town.live(V2);
+        assertThat(champion()).isEqualTo(V2);
+
+        assertThat(town.does(OPERATOR, town.rollback(Optional.of(V2))))
+                .contains(new Event.AliasMoved(DIGITS, CHAMPION, V1));
+    }
+
+    @Test
+    void it_stays_while_a_region_has_the_former_version() {
+        town.promote(town.rollout(V2, Town.AP), Town.AP);
+
+        assertThat(town.target(Town.AP).stable()).contains(V2);
+        assertThat(champion()).isEqualTo(V1);
+    }
+
+    @Test
+    void nobody_moves_it_until_an_admin_deletes_the_tag() {
+        var move = new Command.MoveAlias(DIGITS, CHAMPION, V2);
+        var untag = new Command.DeleteTag(DIGITS, GovernedAlias.TAG);
+        assertThat(town.refused(ADMIN, move).detail()).contains("althing rollout start digits");
+        assertThat(town.refused(ADMIN, new Command.DeleteAlias(DIGITS, CHAMPION)).detail()).contains("follows");
+        assertThat(town.refused(OPERATOR, untag).detail()).contains("ask an admin");
+
+        town.does(ADMIN, untag);
+        town.doesAt(OPERATOR, town.state().all(Table.ALIASES, "").getFirst().revision(), move);
+        assertThat(champion()).isEqualTo(V2);
+    }
+
+    @Test
+    void a_name_that_earlier_builds_cannot_read_waits_for_the_upgrade() {
+        Town old = Town.old(policy -> policy, policy -> policy);
+
+        assertThat(old.refused(OPERATOR, new Command.MoveAlias(DIGITS, new AliasName("2026-q1"), V1)).detail())
+                .contains("feature level 22");
+    }
+}
