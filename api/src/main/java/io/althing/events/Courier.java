@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 
 /** Brings a letter to a webhook's address once, and reads from the answer whether to come again. */
 final class Courier {
@@ -57,24 +58,31 @@ final class Courier {
     }
 
     Answer bring(Webhook webhook, WebhookMessages.Letter letter) throws InterruptedException {
+        return bring(webhook, letter, (status, said) -> {});
+    }
+
+    /** @param heard told the status and the beginning of the receiver's answer, if there is one */
+    Answer bring(Webhook webhook, WebhookMessages.Letter letter, BiConsumer<Integer, String> heard)
+            throws InterruptedException {
         try {
             if (!webhook.allowed()) {
                 return new Answer.NotNow(
-                        webhook.address().getHost() + " is in a private network; allow it with \"anywhere\": true",
+                        webhook.whyNotAllowed(),
                         Duration.ZERO);
             }
             HttpRequest.Builder request = HttpRequest.newBuilder(webhook.address())
                     .header("Content-Type", letter.type())
                     .POST(HttpRequest.BodyPublishers.ofByteArray(Proof.body(webhook, letter)));
             Proof.add(webhook, letter, clock.instant().getEpochSecond(), request);
-            return ask(webhook, request.build());
+            return ask(webhook, request.build(), heard);
         } catch (UnknownHostException | IllegalArgumentException e) {
             return new Answer.NotNow(e.toString(), Duration.ZERO);
         }
     }
 
     /** The status decides, even if the rest of the answer never comes. */
-    private Answer ask(Webhook webhook, HttpRequest request) throws InterruptedException {
+    private Answer ask(Webhook webhook, HttpRequest request, BiConsumer<Integer, String> heard)
+            throws InterruptedException {
         var head = new CompletableFuture<HttpResponse.ResponseInfo>();
         var said = new ByteArrayOutputStream();
         Map<String, String> secrets = secrets(webhook);
@@ -101,7 +109,9 @@ final class Courier {
         } finally {
             exchange.cancel(true);
         }
-        return judged(webhook, head.join(), shown(secrets, said.toString(StandardCharsets.UTF_8)));
+        String text = shown(secrets, said.toString(StandardCharsets.UTF_8));
+        heard.accept(head.join().statusCode(), text);
+        return judged(webhook, head.join(), text);
     }
 
     private Answer judged(Webhook webhook, HttpResponse.ResponseInfo info, String said) {

@@ -13,7 +13,9 @@ public enum Format {
     /** An alert for as long as a rollback goes on, for {@code /api/v2/alerts} of a Prometheus Alertmanager. */
     ALERTMANAGER,
     /** Each change as a span, with one for every region that follows it, for {@code /v1/traces} of an OpenTelemetry collector. */
-    OPENTELEMETRY;
+    OPENTELEMETRY,
+    /** The events that MLflow's server sends, signed as it signs them. */
+    MLFLOW;
 
     private static final Set<String> NEWS = Set.of("rollout-requested", "rollout-approved", "rollout-moved",
             "region-rolled-back", "region-cannot-serve", "rollback-vote-settled", "version-quarantined",

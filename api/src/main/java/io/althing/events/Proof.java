@@ -38,6 +38,11 @@ final class Proof {
             case CLOUDEVENTS -> request.header("webhook-id", letter.id())
                     .header("webhook-timestamp", Long.toString(second))
                     .header("webhook-signature", signatures(webhook, letter, second));
+            case MLFLOW -> {
+                request.header("X-MLflow-Delivery-Id", letter.id()).header("X-MLflow-Timestamp", Long.toString(second));
+                webhook.secret().ifPresent(secret -> request.header("X-MLflow-Signature",
+                        "v1," + sign(secret.shown().getBytes(StandardCharsets.UTF_8), letter, second)));
+            }
             case ALERTMANAGER, OPENTELEMETRY ->
                 webhook.secret().ifPresent(token -> request.setHeader("Authorization", token.bearer()));
             case SLACK, PAGERDUTY -> {
@@ -53,18 +58,17 @@ final class Proof {
 
     /** A signature by each key that a receiver may have; one that verifies is enough for it. */
     private static String signatures(Webhook webhook, WebhookMessages.Letter letter, long second) {
-        byte[] head = (letter.id() + "." + second + ".").getBytes(StandardCharsets.UTF_8);
         return webhook.secret().stream().flatMap(known -> known.all().stream())
                 .flatMap(secret -> Webhook.keys(secret).stream())
-                .map(key -> "v1," + sign(key, head, letter.body())).collect(Collectors.joining(" "));
+                .map(key -> "v1," + sign(key, letter, second)).collect(Collectors.joining(" "));
     }
 
-    private static String sign(byte[] key, byte[] head, byte[] body) {
+    private static String sign(byte[] key, WebhookMessages.Letter letter, long second) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            mac.update(head);
-            return Base64.getEncoder().encodeToString(mac.doFinal(body));
+            mac.update((letter.id() + "." + second + ".").getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder().encodeToString(mac.doFinal(letter.body()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java platform has HMAC with SHA-256", e);
         }

@@ -120,4 +120,9 @@ public record Webhook(String name, URI address, Format format, List<String> kind
         }
         return true;
     }
+
+    String whyNotAllowed() {
+        return address.getHost() + " is in a private network; allow it with "
+                + (format == Format.MLFLOW ? "api.mlflowWebhooksAnywhere in each node.json" : "\"anywhere\": true");
+    }
 }

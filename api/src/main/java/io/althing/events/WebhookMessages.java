@@ -109,7 +109,7 @@ final class WebhookMessages {
                     .map(event -> new Letter(id(event.id()), "application/cloudevents+json", event.json())).toList();
         }
         List<JsonNode> bodies = switch (webhook.format()) {
-            case CLOUDEVENTS -> List.of();
+            case CLOUDEVENTS, MLFLOW -> List.of();
             case SLACK -> chat(webhook, auditIndex, entry).stream().toList();
             case PAGERDUTY ->
                 troubles(auditIndex, entry).flatMap(found -> incidents(found).stream()).toList();

@@ -22,7 +22,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -47,8 +49,8 @@ public final class Webhooks implements AutoCloseable {
     private final Courier courier;
     private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
     private final RegistryStore.Registration registration;
-    private final List<Receiver> receivers;
-    private final List<Thread> threads;
+    private final MeterRegistry meters;
+    private final Map<String, Receiver> receivers = new ConcurrentHashMap<>();
 
     /**
      * Begins to send whenever this node leads.
@@ -61,11 +63,40 @@ public final class Webhooks implements AutoCloseable {
         this.node = node;
         this.clock = clock;
         this.courier = new Courier(http, clock);
-        this.receivers = all.stream().map(webhook -> new Receiver(webhook, meters)).toList();
-        this.registration = store.onApplied(notice -> receivers.forEach(receiver -> receiver.news.release()));
-        this.threads = receivers.stream()
-                .map(receiver -> Thread.ofVirtual().name("webhook-" + receiver.webhook.name()).start(receiver::run))
-                .toList();
+        this.meters = meters;
+        this.registration = store.onApplied(notice -> receivers.values().forEach(receiver -> receiver.news.release()));
+        for (Webhook webhook : all) {
+            var messages = new WebhookMessages(CloudEvents.cluster(store),
+                    at -> store.audit().entries(at, 1).stream().findFirst(), codec,
+                    new StateSubjects(store), Present.of(store));
+            put(webhook, (index, entry) -> messages.of(webhook, index, entry));
+        }
+    }
+
+    /** What a receiver is sent for an entry of the audit log. */
+    interface Letters {
+        List<WebhookMessages.Letter> of(long auditIndex, byte[] entry);
+    }
+
+    /** Begins to send to a webhook, or goes on where one of its name has stopped. */
+    void put(Webhook webhook, Letters letters) {
+        Optional<Receiver> former = Optional.ofNullable(receivers.get(webhook.name()));
+        remove(webhook.name());
+        var receiver = new Receiver(webhook, letters);
+        former.ifPresent(stopped -> {
+            receiver.toldIn = stopped.toldIn;
+            receiver.told = stopped.told;
+        });
+        receivers.put(webhook.name(), receiver);
+        receiver.thread.start();
+    }
+
+    void remove(String name) {
+        Optional.ofNullable(receivers.remove(name)).ifPresent(receiver -> {
+            receiver.thread.interrupt();
+            meters.remove(receiver.refused);
+            meters.remove(receiver.lag);
+        });
     }
 
     private boolean leadsIn(long term) {
@@ -76,27 +107,27 @@ public final class Webhooks implements AutoCloseable {
     /** One webhook, told by a thread of its own. */
     private final class Receiver {
         private final Webhook webhook;
-        private final WebhookMessages messages;
+        private final Letters letters;
+        private final Thread thread;
+        private final Gauge lag;
         private final Semaphore news = new Semaphore(0);
         /** It was told of all audit entries before this one, as far as this node knows. */
-        private long told;
+        private volatile long told;
         /** The term that {@link #told} is valid in: another leader may have sent older events again. */
-        private long toldIn;
+        private volatile long toldIn;
         /** When the event happened that it has yet to take; after a failure without one, since when that lasts. */
         private volatile Optional<Instant> behind = Optional.empty();
         private long quorumAskedAt = System.nanoTime() - SURE.toNanos();
         private final Counter refused;
 
-        private Receiver(Webhook webhook, MeterRegistry meters) {
+        private Receiver(Webhook webhook, Letters letters) {
             this.webhook = webhook;
-            this.messages = new WebhookMessages(CloudEvents.cluster(store),
-                    at -> store.audit().entries(at, 1).stream().findFirst(), codec,
-                    new StateSubjects(store),
-                    Present.of(store));
+            this.letters = letters;
+            this.thread = Thread.ofVirtual().name("webhook-" + webhook.name()).unstarted(this::run);
             this.refused = Counter.builder("althing.webhook.refused").tag("webhook", webhook.name())
                     .description("Events that a webhook's receiver refused for good, and was not told of")
                     .register(meters);
-            Gauge.builder("althing.webhook.behind.seconds", this, Receiver::behindSeconds)
+            this.lag = Gauge.builder("althing.webhook.behind.seconds", this, Receiver::behindSeconds)
                     .tag("webhook", webhook.name())
                     .description("The age of the oldest event that a webhook's receiver has yet to take")
                     .strongReference(true).register(meters);
@@ -115,7 +146,7 @@ public final class Webhooks implements AutoCloseable {
 
         private void run() {
             try {
-                while (true) {
+                while (!Thread.interrupted()) {
                     follow();
                 }
             } catch (InterruptedException stopped) {
@@ -148,12 +179,13 @@ public final class Webhooks implements AutoCloseable {
                 note(webhook, store.audit().size(), term);
                 return true;
             }
-            told = toldIn == term ? Math.max(told, noted.get().next()) : noted.get().next();
+            long next = toldIn == term ? Math.max(told, noted.get().next()) : noted.get().next();
+            told = next;
             toldIn = term;
             boolean sent = false;
             List<byte[]> entries = store.audit().entries(told, AT_ONCE);
             for (byte[] entry : entries) {
-                List<WebhookMessages.Letter> due = messages.of(webhook, told, entry);
+                List<WebhookMessages.Letter> due = letters.of(told, entry);
                 behind = due.isEmpty() ? Optional.empty() : Optional.of(codec.read(entry).at().time());
                 for (WebhookMessages.Letter letter : due) {
                     if (!settled(letter, term)) {
@@ -161,7 +193,7 @@ public final class Webhooks implements AutoCloseable {
                     }
                     sent = true;
                 }
-                told++;
+                told = ++next;
             }
             // each note is a write, but the next leader begins at the last one, and a full bundle may go to a cold store
             if (sent || told / Tile.FULL > noted.get().next() / Tile.FULL) {
@@ -241,6 +273,6 @@ public final class Webhooks implements AutoCloseable {
     @Override
     public void close() {
         registration.close();
-        threads.forEach(Thread::interrupt);
+        receivers.values().forEach(receiver -> receiver.thread.interrupt());
     }
 }

@@ -13,7 +13,7 @@ public enum Anonymous {
 
     /** A checkpoint to cosign proves itself by the log's signature. */
     private static final List<String> ALWAYS = List.of("/healthz", "/readyz", "/docs", "/openapi.yaml",
-            "/audit/add-checkpoint", "/health", "/version");
+            "/audit/add-checkpoint", "/health", "/version", "/api/3.0/mlflow/server-info");
 
     /** @param path as the router reads it, without detours such as {@code /..} */
     boolean mayRead(String path) {

@@ -22,12 +22,14 @@ import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** One request on its way through a resource: what was sent, by whom, and the registry on that caller's behalf. One event loop. */
 public final class Call {
@@ -87,6 +89,31 @@ public final class Call {
     /** A query parameter as what it stands for. */
     public <T> Optional<T> query(String name, Function<String, T> parser) {
         return query(name).map(text -> Problems.parse(name, text, parser));
+    }
+
+    /** All query parameters; a name may be repeated. */
+    public List<Map.Entry<String, String>> queries() {
+        return context.queryParams().entries();
+    }
+
+    /** The scheme, host and port by which the caller reached this node, or the proxy in front of it. */
+    public String origin() {
+        return forwarded("X-Forwarded-Proto").orElse(context.request().scheme()) + "://"
+                + forwarded("X-Forwarded-Host").or(() -> header("Host")).orElse("localhost");
+    }
+
+    private Optional<String> forwarded(String name) {
+        return header(name).map(hops -> hops.split(",", 2)[0].strip());
+    }
+
+    /** Whether the request before it on its connection got a final answer. A retry usually comes on a new connection, or after an error. */
+    public boolean followsAnswer() {
+        return Connections.followsAnswer(context);
+    }
+
+    /** Whether the caller's connection is closed. */
+    public boolean abandoned() {
+        return context.response().closed();
     }
 
     /** A header of the request. */
@@ -199,10 +226,15 @@ public final class Call {
 
     /** Asks for a change under another identity. */
     public Future<Receipt> propose(Command command, String id) {
+        return propose(command, id, conditions::expectedRevision);
+    }
+
+    /** Asks for a change on a revision that this node has read for the caller. */
+    public Future<Receipt> propose(Command command, String id, Supplier<Optional<Long>> revision) {
         if (actor.kind() == Actor.Kind.ANONYMOUS) {
             throw Problems.anonymous().asException();
         }
-        return propose(new Proposal(id, actor, api.node(), conditions.expectedRevision(), command), id,
+        return propose(new Proposal(id, actor, api.node(), revision.get(), command), id,
                 stateDecidesRights(command));
     }
 

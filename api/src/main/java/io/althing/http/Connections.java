@@ -16,6 +16,8 @@ final class Connections {
     /** Far more than clients and proxies keep for later. */
     private static final int MOST_AT_REST = 1024;
 
+    private static final String FOLLOWS = "althing.follows";
+
     private final Duration rest;
     private final Map<HttpConnection, Use> all = new HashMap<>();
     private final Map<String, Integer> addresses = new HashMap<>();
@@ -24,6 +26,8 @@ final class Connections {
     private static final class Use {
         private final String address;
         private int requests;
+        /** Whether its last answer was one after which no client repeats a request. */
+        private boolean settled;
         private long since = System.nanoTime();
 
         Use(String address) {
@@ -61,12 +65,19 @@ final class Connections {
         if (use.requests++ == 0) {
             count(use, -1);
         }
+        context.put(FOLLOWS, use.settled);
         context.addEndHandler(done -> {
+            int status = context.response().getStatusCode();
+            use.settled = status < 500 && status != 408 && status != 429;
             if (--use.requests == 0 && all.containsKey(context.request().connection())) {
                 use.since = System.nanoTime();
                 count(use, 1);
             }
         });
+    }
+
+    static boolean followsAnswer(RoutingContext context) {
+        return Boolean.TRUE.equals(context.get(FOLLOWS));
     }
 
     private void count(Use use, int change) {

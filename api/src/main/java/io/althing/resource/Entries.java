@@ -25,7 +25,7 @@ final class Entries {
     record OfModel(Optional<String> title, SortedMap<String, String> tags, Instant updatedAt, long revision) {}
 
     /** What is shown beside a {@link ModelVersion}. */
-    record OfVersion(Stage stage, SortedMap<String, Stage> stages, DeclaredStage declaredStage,
+    record OfVersion(Stage stage, SortedMap<String, Stage> stages, DeclaredStage declaredStage, Optional<Long> number,
             SortedMap<String, String> tags, Optional<Origin> origin, Optional<String> registeredBy, Instant updatedAt,
             long revision) {}
 
@@ -47,9 +47,11 @@ final class Entries {
     static Json version(Wire wire, VersionEntry entry) {
         var stages = new TreeMap<String, Stage>();
         entry.stages().regions().forEach((region, stage) -> stages.put(region.value(), stage));
-        return both(wire, entry.version(), new OfVersion(entry.stages().overall(), stages, entry.declaredStage(),
-                entry.tags(), Optional.of(entry.origin()).filter(origin -> !origin.equals(Origin.NONE)),
-                entry.details().flatMap(VersionDetails::registeredBy), entry.updatedAt(), entry.revision()));
+        return both(wire, entry.version(),
+                new OfVersion(entry.stages().overall(), stages, entry.declaredStage(),
+                        entry.details().map(VersionDetails::number),
+                        entry.tags(), Optional.of(entry.origin()).filter(origin -> !origin.equals(Origin.NONE)),
+                        entry.details().flatMap(VersionDetails::registeredBy), entry.updatedAt(), entry.revision()));
     }
 
     private static Json both(Wire wire, Record row, Record beside) {

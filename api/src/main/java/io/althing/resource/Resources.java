@@ -10,6 +10,7 @@ import io.althing.history.History;
 import io.althing.http.ApiContext;
 import io.althing.http.ApiServer;
 import io.althing.http.Resource;
+import io.althing.mlflow.MlflowResource;
 import java.util.List;
 
 /** Everything that can be asked of a node. */
@@ -18,7 +19,7 @@ public final class Resources {
 
     /** The resources to start an {@link ApiServer} with. */
     public static List<Resource> of(ApiContext api, ArtifactServices files, ReplicationGroup group,
-            CheckpointService checkpoints, AuditServices audit, AgentPages agents) {
+            CheckpointService checkpoints, AuditServices audit, AgentPages agents, MlflowResource mlflow) {
         ArtifactStore artifacts = files.store();
         var history = new History(api.store(), audit.search(), api.clock());
         return List.of(new TagResource(), new EventsResource(api), new ArtifactResource(api, artifacts),
@@ -33,6 +34,7 @@ public final class Resources {
                 new AuditResource(audit.search()), new AgentResource(agents, api.store()),
                 new ConsoleResource(api, audit.search(), agents),
                 new ArchiveResource(audit.archive()), new StateResource(api.store(), checkpoints),
-                new ClusterResource(api, group.membership(), history), new ReplicaResource(api, group.replica()));
+                new ClusterResource(api, group.membership(), history), new ReplicaResource(api, group.replica()),
+                mlflow);
     }
 }

@@ -13,6 +13,7 @@ import io.althing.http.ApiServer;
 import io.althing.http.Settings;
 import io.althing.http.Ulids;
 import io.althing.http.Wire;
+import io.althing.mlflow.MlflowResource;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
@@ -138,7 +139,8 @@ public final class TestRegion implements AutoCloseable {
                                 new AuditIndex(seen.audit(), new StateSubjects(memory), new MemoryKeyValue(),
                                         System::nanoTime),
                                 new LoneArchive(memory.audit(), data.resolve("cold"))),
-                        new AgentPages(Peers.none(), InstantSource.system())));
+                        new AgentPages(Peers.none(), InstantSource.system()),
+                        new MlflowResource(api, artifacts, true)));
         checkpoints.start();
     }
 

@@ -110,6 +110,9 @@ final class CatalogViews {
                     .map(each -> each.getKey() + ": " + stage(each.getValue())).collect(Collectors.joining(", "));
             out.println("stage: " + stage(version.path("stage")) + (regions.isEmpty() ? "" : " (" + regions + ")"));
         }
+        if (version.has("number") && !text(version, "number").equals(text(version, "version"))) {
+            out.println("number for MLflow's clients: " + text(version, "number"));
+        }
         if (!List.of("", "none").contains(text(version, "declaredStage"))) {
             out.println("stage for MLflow's clients: " + text(version, "declaredStage"));
         }

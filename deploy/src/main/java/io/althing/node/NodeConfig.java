@@ -143,11 +143,13 @@ public record NodeConfig(String node, String region,
      * @param plaintext true to speak plain HTTP, to a proxy of one's own that speaks TLS
      * @param openId an identity provider whose tokens are taken as well
      * @param loopback a port of 127.0.0.1 on which the API and its pages are to be had over plain HTTP too, for browsers on this machine
+     * @param mlflowWebhooksAnywhere whether webhooks made through MLflow's API may send into private networks
      */
     public record Api(String host, int port,
             List<URI> peers, Optional<Path> token, Optional<Anonymous> anonymous, Optional<Path> certificate,
             Optional<Path> key, List<String> certificateFor,
-            Optional<Boolean> plaintext, Optional<SignOn> openId, Optional<Integer> loopback) {
+            Optional<Boolean> plaintext, Optional<SignOn> openId, Optional<Integer> loopback,
+            Optional<Boolean> mlflowWebhooksAnywhere) {
         private static final Pattern HOST_NAME = Pattern
                 .compile("(?![\\d.]+$)(?:(?!-)[\\p{Alnum}-]{1,63}(?<!-)(?:\\.(?!$)|$))+");
 
@@ -175,7 +177,7 @@ public record NodeConfig(String node, String region,
         private Api beside(Path file) {
             return new Api(host, port, peers, token.map(file::resolveSibling), anonymous,
                     certificate.map(file::resolveSibling), key.map(file::resolveSibling), certificateFor, plaintext,
-                    openId, loopback);
+                    openId, loopback, mlflowWebhooksAnywhere);
         }
     }
 

@@ -20,6 +20,7 @@ import io.althing.http.ApiServer;
 import io.althing.http.Settings;
 import io.althing.http.Ulids;
 import io.althing.http.Wire;
+import io.althing.mlflow.MlflowResource;
 import io.althing.planner.PlannerSettings;
 import io.althing.planner.RolloutPlanner;
 import io.althing.raft.FatalError;
@@ -229,7 +230,8 @@ public final class NodeMain implements AutoCloseable {
                         new ArtifactServices(artifacts, Copies.ofMajority(peers, store),
                                 config.storage().pricePerGibMonth()),
                         new ReplicationGroup(new RaftMembership(raft.raft()), replica),
-                        checkpoints, new AuditServices(search, archive), new AgentPages(peers, clock))));
+                        checkpoints, new AuditServices(search, archive), new AgentPages(peers, clock),
+                        new MlflowResource(api, artifacts, config.api().mlflowWebhooksAnywhere().orElse(false)))));
         CertificateWatch.start(raft.raft(), certificates, checks, meters, server::reloadCertificate);
         checkpoints.start();
     }

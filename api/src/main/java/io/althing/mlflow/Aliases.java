@@ -1,0 +1,123 @@
+package io.althing.mlflow;
+
+import io.althing.audit.json.Json;
+import io.althing.http.ApiContext;
+import io.althing.http.Problem;
+import io.althing.http.ProblemException;
+import io.althing.http.Problems;
+import io.althing.registry.Actor;
+import io.althing.registry.Alias;
+import io.althing.registry.AliasName;
+import io.althing.registry.Command;
+import io.althing.registry.CommandRules;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegistryState;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
+import io.althing.registry.rules.GovernedAlias;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Operations on aliases. The last write wins, as clients name no revision. */
+final class Aliases {
+    /** A version that is not ready after so long is not just being copied. */
+    private static final Duration COPYING = Duration.ofMinutes(2);
+
+    private final ApiContext api;
+
+    /** A write that was decided in a read, to be made on the event loop. */
+    private interface Step extends Supplier<Future<?>> {
+        Step NONE = Future::succeededFuture;
+    }
+
+    Aliases(ApiContext api) {
+        this.api = api;
+    }
+
+    static Future<Json> get(Exchange exchange) {
+        Fields fields = exchange.fields();
+        return exchange
+                .read(view -> Versions.show(view, view.aliased(fields.required("name"), fields.required("alias"))));
+    }
+
+    Future<Json> set(Exchange exchange) {
+        AliasName alias = Names.newAlias(exchange.fields().required("alias"));
+        return take(exchange, view -> {
+            ModelVersion version = view.row(view.version(exchange.fields()));
+            var move = new Command.MoveAlias(version.model(), alias, version.version());
+            requireRole(exchange, move);
+            if (GovernedAlias.of(view.state(), version.model()).equals(Optional.of(alias))) {
+                return rollOut(exchange, view.state(), version);
+            }
+            long revision = view.state().get(Table.ALIASES, Table.key(version.model(), alias)).map(Alias::revision)
+                    .orElse(0L);
+            return () -> exchange.write(move, revision);
+        });
+    }
+
+    /** The request has no reason, since any reason overrides a quarantine. */
+    private Step rollOut(Exchange exchange, RegistryState state, ModelVersion version) {
+        if (underWay(state, version)) {
+            return Step.NONE;
+        }
+        if (version.quarantine().isPresent()) {
+            throw Problem.of("not-now", 409,
+                    version.model() + " " + version.version() + " is quarantined (" + version.quarantine().get()
+                            + "). To try it again: althing rollout start " + version.model() + " " + version.version()
+                            + " --reason TEXT")
+                    .asException();
+        }
+        if (!version.ready() && !version.artifacts().isEmpty()
+                && version.createdAt().plus(COPYING).isAfter(api.clock().instant())) {
+            throw Refusals.later("The version's files are still being copied to the regions.");
+        }
+        var request = new Command.RequestRollout(new RolloutId(api.ids().get()), version.model(), version.version(),
+                List.of(), "");
+        return () -> exchange.write(request).<Void>mapEmpty()
+                .recover(failure -> failure instanceof ProblemException refused
+                        && "already-serving".equals(refused.problem().more().get("rule"))
+                                ? Future.succeededFuture()
+                                : Future.failedFuture(failure));
+    }
+
+    private static boolean underWay(RegistryState state, ModelVersion version) {
+        return Stream.of(Table.ACTIVE_ROLLOUTS, Table.LATEST_ROLLOUTS)
+                .flatMap(table -> state.get(table, version.model().value()).stream())
+                .flatMap(named -> state.get(Table.ROLLOUTS, named.rollout().value()).stream()).limit(1)
+                .anyMatch(rollout -> rollout.version().equals(version.version()) && switch (rollout.state()) {
+                    case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING -> true;
+                    case ROLLING_BACK, ROLLED_BACK, RECOVERED, ESCALATED, ABORTED, SUCCEEDED, SUCCEEDED_PARTLY -> false;
+                });
+    }
+
+    static Future<Json> delete(Exchange exchange) {
+        AliasName alias = Names.alias(exchange.fields().required("alias"));
+        return take(exchange, view -> {
+            var command = new Command.DeleteAlias(Models.named(exchange, view), alias);
+            requireRole(exchange, command);
+            return view.state().get(Table.ALIASES, Table.key(command.model(), alias))
+                    .<Step>map(present -> () -> exchange.write(command, present.revision()).<Void>mapEmpty()
+                            .recover(failure -> Refusals.is(failure, "not-found")
+                                    ? Future.succeededFuture()
+                                    : Future.failedFuture(failure)))
+                    .orElse(Step.NONE);
+        });
+    }
+
+    /** Also where there is nothing to do: a success would tell the caller that the token may write. */
+    private static void requireRole(Exchange exchange, Command command) {
+        Actor actor = exchange.call().actor();
+        CommandRules.forbidden(actor, command).ifPresent(refusal -> {
+            throw Problems.of(refusal, actor).asException();
+        });
+    }
+
+    private static Future<Json> take(Exchange exchange, Function<View, Step> plan) {
+        return exchange.untilCurrent(() -> exchange.read(plan).compose(step -> step.get().map(Message.EMPTY)));
+    }
+}

@@ -1,0 +1,121 @@
+package io.althing.mlflow;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.althing.http.Call;
+import io.althing.registry.TagText;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The fields of a request: its query, or its JSON body. As in protobuf's JSON, a null is no value and a name may be in camel case. */
+final class Fields {
+    private static final JsonMapper JSON = JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+    private static final Pattern CAPITAL = Pattern.compile("[A-Z]");
+
+    private final Map<String, List<JsonNode>> values = new TreeMap<>();
+
+    private Fields() {}
+
+    static Fields of(Call call) {
+        byte[] body = call.bytes();
+        if (body.length == 0) {
+            var fields = new Fields();
+            call.queries().forEach(query -> fields.add(query.getKey(), TextNode.valueOf(query.getValue())));
+            return fields;
+        }
+        try {
+            return of("the body", JSON.readTree(body));
+        } catch (IOException e) {
+            throw Refusals.invalid("The body is not JSON.");
+        }
+    }
+
+    private static Fields of(String what, JsonNode object) {
+        if (!object.isObject()) {
+            throw Refusals.invalid("Invalid value for " + what + ": it must be a JSON object.");
+        }
+        var fields = new Fields();
+        object.properties().forEach(
+                field -> (field.getValue().isArray() ? field.getValue().valueStream() : Stream.of(field.getValue()))
+                        .filter(value -> !value.isNull()).forEach(value -> fields.add(field.getKey(), value)));
+        return fields;
+    }
+
+    private void add(String name, JsonNode value) {
+        values.computeIfAbsent(CAPITAL.matcher(name).replaceAll("_$0").toLowerCase(Locale.ROOT),
+                first -> new ArrayList<>()).add(value);
+    }
+
+    List<String> texts(String name) {
+        List<JsonNode> all = values.getOrDefault(name, List.of());
+        if (all.stream().anyMatch(JsonNode::isContainerNode)) {
+            throw Refusals.invalid("Invalid value for parameter '" + name + "': it must be a text.");
+        }
+        return all.stream().map(JsonNode::asText).toList();
+    }
+
+    /** The value, also if it is empty. */
+    Optional<String> given(String name) {
+        List<String> all = texts(name);
+        if (all.size() > 1) {
+            throw Refusals.invalid("Parameter '" + name + "' has several values; give one.");
+        }
+        return all.stream().findFirst();
+    }
+
+    Optional<String> text(String name) {
+        return given(name).filter(text -> !text.isEmpty());
+    }
+
+    String required(String name) {
+        return text(name).filter(text -> !text.isBlank()).orElseThrow(() -> Refusals.missing(name));
+    }
+
+    long number(String name) {
+        String text = required(name);
+        if (!text.matches("-?[0-9]{1,18}")) {
+            throw Refusals.invalid("Parameter '" + name + "' must be an integer, got '" + text + "'.");
+        }
+        return Long.parseLong(text);
+    }
+
+    boolean flag(String name) {
+        String text = text(name).orElse("false");
+        if (!text.matches("(?i)true|false")) {
+            throw Refusals.invalid("Parameter '" + name + "' must be true or false, got '" + text + "'.");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    int pageSize(int usual, int most) {
+        long size = text("max_results").isPresent() ? number("max_results") : usual;
+        if (size < 1 || size > most) {
+            throw Refusals.invalid("Invalid value for request parameter max_results. It must be from 1 to " + most
+                    + ", but got " + size + ".");
+        }
+        return (int) size;
+    }
+
+    List<Fields> objects(String name) {
+        return values.getOrDefault(name, List.of()).stream().map(item -> of("parameter '" + name + "'", item)).toList();
+    }
+
+    /** The tag that the fields {@code key} and {@code value} give. */
+    TagText tag() {
+        return new TagText(Names.tagKey(required("key")), text("value").orElse(""));
+    }
+
+    List<TagText> tags() {
+        return objects("tags").stream().map(Fields::tag).toList();
+    }
+}

@@ -1,0 +1,58 @@
+package io.althing.mlflow;
+
+import io.althing.registry.AliasName;
+import io.althing.registry.DeclaredStage;
+import io.althing.registry.ModelName;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** MLflow's rules for names. */
+final class Names {
+    private static final Pattern TAG_KEY = Pattern.compile("[\\w/.: -]+", Pattern.UNICODE_CHARACTER_CLASS);
+    private static final Pattern RESERVED = Pattern.compile("(?i)latest|v[0-9]+");
+
+    private Names() {}
+
+    /** The title of a new model; empty if the name is a {@link ModelName}. */
+    static Optional<String> title(String name) {
+        if (name.contains("/") || name.contains(":") || name.equals(".") || name.startsWith("..")) {
+            throw Refusals.invalid("Invalid model name '" + name
+                    + "'. Names cannot contain '/' or ':', or look like a relative path.");
+        }
+        return Optional.of(name).filter(text -> !ModelName.of(text).value().equals(text));
+    }
+
+    static String tagKey(String key) {
+        if (!TAG_KEY.matcher(key).matches()) {
+            throw Refusals.invalid("Invalid tag name '" + key + "'. Use letters, digits, spaces and _ - . : /");
+        }
+        return key;
+    }
+
+    static AliasName alias(String name) {
+        if (!AliasName.is(name)) {
+            throw Refusals.invalid(
+                    "Invalid alias name: '" + name + "'. Use up to 255 ASCII letters, digits, underscores and dashes.");
+        }
+        return new AliasName(name);
+    }
+
+    static AliasName newAlias(String name) {
+        if (RESERVED.matcher(name).matches()) {
+            throw Refusals.invalid("The alias name '" + name + "' is reserved.");
+        }
+        return alias(name);
+    }
+
+    static DeclaredStage stage(String name) {
+        return Arrays.stream(DeclaredStage.values()).filter(stage -> stage.name().equalsIgnoreCase(name)).findFirst()
+                .orElseThrow(() -> Refusals.invalid("Invalid Model Version stage: " + name
+                        + ". Value must be one of None, Staging, Production, Archived."));
+    }
+
+    static String of(DeclaredStage stage) {
+        return stage.name().charAt(0) + stage.name().substring(1).toLowerCase(Locale.ROOT);
+    }
+}

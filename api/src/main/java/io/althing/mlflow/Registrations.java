@@ -1,0 +1,160 @@
+package io.althing.mlflow;
+
+import io.althing.artifacts.ArtifactStore;
+import io.althing.audit.json.CanonicalJson;
+import io.althing.audit.json.Json;
+import io.althing.audit.json.MalformedException;
+import io.althing.catalog.Prompts;
+import io.althing.http.Call;
+import io.althing.http.ProblemException;
+import io.althing.registry.Blob;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
+import io.althing.registry.IoSchema;
+import io.althing.registry.Lineage;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Origin;
+import io.althing.registry.Sha256;
+import io.althing.registry.TagText;
+import io.althing.registry.VersionDetails;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Creates versions. Nothing in a request tells a retry from the wish for another version, so the same request of the same caller counts as a
+ * retry for a while, unless this node has reason to think that its answer arrived. Any event loop.
+ */
+final class Registrations {
+    /** A client's seven retries take about four minutes, after a first try of up to two. */
+    static final Duration RETRIES = Duration.ofMinutes(7);
+
+    /** A version's tag with its inputs and outputs, in place of the signature. */
+    private static final String SCHEMA = "althing.io-schema";
+    private static final int REMEMBERED = 10_000;
+
+    private final ArtifactStore artifacts;
+    private final InstantSource clock;
+    /** The number that each request was last answered with, on a connection that was open. */
+    private final LinkedHashMap<Sha256, Long> answered = new LinkedHashMap<>();
+
+    /**
+     * @param earlier the last version of the same request
+     * @param newest whether the model has none after that
+     */
+    private record Plan(ModelName model, Source source, Optional<VersionDetails> earlier, boolean newest,
+            boolean sameFiles) {}
+
+    private record Result(long number, Json answer) {}
+
+    Registrations(ArtifactStore artifacts, InstantSource clock) {
+        this.artifacts = artifacts;
+        this.clock = clock;
+    }
+
+    Future<Json> create(Exchange exchange) {
+        Call call = exchange.call();
+        Sha256 request = Sha256.of(call.actor().id() + call.actor().people() + call.header("Idempotency-Key")
+                + call.queries() + Blob.of(call.bytes()).digest());
+        return exchange.untilCurrent(() -> exchange.read(view -> plan(exchange, view, request)).compose(plan -> {
+            Function<View, Result> result = view -> VersionDetails.requested(view.state(), plan.model(), request)
+                    .map(version -> new Result(version.number(), Versions.show(view, version)))
+                    .orElseThrow(
+                            () -> Refusals.notFound("The version was registered, and deleted or renamed meanwhile."));
+            return isRetry(call, request, plan)
+                    ? exchange.read(result)
+                    : modelFile(call, plan.source())
+                            .compose(file -> exchange.write(command(exchange, plan, file, request),
+                                    plan.earlier().map(VersionDetails::number).orElse(0L)))
+                            .compose(receipt -> exchange.readBack(receipt, result));
+        })).map(result -> {
+            if (!call.abandoned()) {
+                remember(request, result.number());
+            }
+            return result.answer();
+        });
+    }
+
+    private static Plan plan(Exchange exchange, View view, Sha256 request) {
+        String address = exchange.fields().required("source");
+        ModelName model = Models.named(exchange, view);
+        Source source = Source.of(view, exchange.origin(), address);
+        Optional<VersionDetails> earlier = VersionDetails.requested(view.state(), model, request);
+        return new Plan(model, source, earlier, earlier.isPresent() && earlier.equals(view.newest(model)),
+                earlier.filter(version -> view.row(version).artifacts().equals(source.files())
+                        && version.origin().location().equals(source.location())).isPresent());
+    }
+
+    private boolean isRetry(Call call, Sha256 request, Plan plan) {
+        return plan.earlier().filter(version -> {
+            if (call.header("Idempotency-Key").isPresent()) {
+                return true;
+            }
+            boolean arrived = wasAnswered(request, version.number()) && call.followsAnswer();
+            // people return to a prompt's former text by registering it again
+            boolean revert = !plan.newest() && Prompts.marked(version.tags());
+            return plan.sameFiles() && !arrived && !revert
+                    && version.createdAt().plus(RETRIES).isAfter(clock.instant());
+        }).isPresent();
+    }
+
+    private synchronized boolean wasAnswered(Sha256 request, long number) {
+        return answered.getOrDefault(request, 0L) == number;
+    }
+
+    private synchronized void remember(Sha256 request, long number) {
+        answered.putLast(request, number);
+        if (answered.size() > REMEMBERED) {
+            answered.pollFirstEntry();
+        }
+    }
+
+    private Future<ModelFile> modelFile(Call call, Source source) {
+        return source.files().stream()
+                .filter(file -> source.original()
+                        .isEmpty() && file.name().equals(ModelFile.NAME) && file.size() <= ModelFile.MOST_BYTES)
+                .findFirst()
+                .map(file -> call.aside(() -> ModelFile.of(Files.readAllBytes(artifacts.find(file.digest())
+                        .orElseThrow(() -> Refusals.later("The model's files are still being copied to this node."))))))
+                .orElseGet(() -> Future.succeededFuture(ModelFile.NONE));
+    }
+
+    private static Command command(Exchange exchange, Plan plan, ModelFile file, Sha256 request) {
+        Fields fields = exchange.fields();
+        Optional<ModelVersion> original = plan.source().original();
+        Lineage known = original.map(ModelVersion::lineage).orElseGet(Lineage::unknown);
+        var lineage = new Lineage(known.dataset(), known.trainer().or(file::trainer),
+                original.filter(version -> version.model().equals(plan.model())).map(ModelVersion::version),
+                fields.text("run_id").or(known::run).or(file::run), known.code(), known.parameters());
+        List<TagText> tags = fields.tags();
+        IoSchema schema = tags.stream().filter(tag -> tag.key().equals(SCHEMA)).findFirst()
+                .map(tag -> schema(exchange.call(), tag.value()))
+                .or(() -> original.map(ModelVersion::ioSchema)).orElse(file.schema());
+        return new CatalogCommand.AddVersion(plan.model(), Optional.empty(), fields.text("description").orElse(""),
+                plan.source().files(), schema, lineage,
+                original.map(ModelVersion::metrics).orElseGet(TreeMap::new),
+                new Origin(fields.text("source"), plan.source().location(), fields.text("run_link"),
+                        fields.text("model_id"), Optional.of(request)),
+                tags);
+    }
+
+    private static IoSchema schema(Call call, String text) {
+        try {
+            if (CanonicalJson.parse(text.getBytes(StandardCharsets.UTF_8)) instanceof Json.JObject object) {
+                return call.wire().read(IoSchema.class, object, Map.of(), Map.of());
+            }
+        } catch (MalformedException | ProblemException e) {
+            throw Refusals.invalid("The tag " + SCHEMA + " is no JSON with inputs and outputs: " + e.getMessage());
+        }
+        throw Refusals.invalid("The tag " + SCHEMA + " must be a JSON object with inputs and outputs.");
+    }
+}

@@ -1,0 +1,159 @@
+package io.althing.mlflow;
+
+import io.althing.audit.json.Json;
+import io.althing.catalog.Prompts;
+import io.althing.http.Answer;
+import io.althing.registry.DeclaredStage;
+import io.althing.registry.ModelDetails;
+import io.althing.registry.ModelName;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Table;
+import io.althing.registry.Tag;
+import io.althing.registry.VersionDetails;
+import io.althing.registry.VersionRef;
+import io.vertx.core.Future;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** The searches of models and of versions. */
+final class Searches {
+    /** Characters in one answer, which is made in memory. */
+    static final long LONGEST = 16 << 20;
+
+    private static final String RUN = "run_id";
+    private static final String SOURCE = "source_path";
+
+    private final View view;
+    private final RegistryState state;
+    private final Filter filter;
+    private final Ranking ranking;
+
+    private Searches(View view, Filter filter, Ranking ranking) {
+        this.view = view;
+        this.state = view.state();
+        this.filter = filter;
+        this.ranking = ranking;
+    }
+
+    static Future<Answer> models(Exchange exchange) {
+        Fields fields = exchange.fields();
+        Filter filter = Filter.parse(fields.text("filter").orElse(""), List.of(Ranking.NAME));
+        var ranking = new Ranking(fields.texts("order_by"), List.of(Ranking.NAME, Ranking.CREATED, Ranking.UPDATED),
+                fields.text("page_token"), fields.pageSize(100, 1000));
+        return exchange.search(view -> new Searches(view, filter, ranking).findModels());
+    }
+
+    static Future<Answer> versions(Exchange exchange) {
+        Fields fields = exchange.fields();
+        Filter filter = Filter.parse(fields.text("filter").orElse(""),
+                List.of(Ranking.NAME, Clause.NUMBER, RUN, SOURCE));
+        List<String> order = fields.texts("order_by");
+        var ranking = new Ranking(order.isEmpty() ? List.of(Ranking.UPDATED + " DESC") : order,
+                List.of(Ranking.NAME, Clause.NUMBER, Ranking.CREATED, Ranking.UPDATED),
+                fields.text("page_token"), fields.pageSize(200_000, 200_000));
+        return exchange.search(view -> new Searches(view, filter, ranking).findVersions());
+    }
+
+    private Json findModels() {
+        eachModel((name, model) -> {
+            if (filter.allowsTags(key -> state.get(Table.TAGS, Table.key(model, key)).map(Tag::value))) {
+                ranking.offer(
+                        new Ranking.Place(name, 0,
+                                state.get(Table.MODELS, model.value()).orElseThrow().createdAt().toEpochMilli(),
+                                state.get(Table.MODEL_DETAILS, model.value()).orElseThrow().updatedAt().toEpochMilli()),
+                        () -> ofKind(model));
+            }
+        });
+        return ranking.page("registered_models", place -> view.show(view.model(place.name())), LONGEST);
+    }
+
+    private boolean ofKind(ModelName model) {
+        return Prompts.is(state, model) == filter.prompts();
+    }
+
+    /** The models whose names match, as far as they can contribute to the page. */
+    private void eachModel(BiConsumer<String, ModelName> each) {
+        BiConsumer<String, ModelDetails.Ref> matching = (name, ref) -> {
+            if (filter.allows(Ranking.NAME, () -> name)) {
+                each.accept(name, ref.model());
+            }
+        };
+        Consumer<String> named = name -> state.get(Table.MODELS_BY_TITLE, name)
+                .ifPresent(ref -> matching.accept(name, ref));
+        filter.only(Ranking.NAME).ifPresentOrElse(names -> names.forEach(named), () -> {
+            String prefix = filter.on(Ranking.NAME).map(Clause::prefix).max(Comparator.comparingInt(String::length))
+                    .orElse("");
+            Optional<String> last = ranking.after().map(Ranking.Place::name)
+                    .filter(name -> ranking.byName() && name.startsWith(prefix));
+            last.ifPresent(named);
+            scan(Table.MODELS_BY_TITLE, prefix, last, row -> {
+                matching.accept(row.key(), row.value());
+                return !(ranking.byName() && ranking.full());
+            });
+        });
+    }
+
+    private Json findVersions() {
+        Optional<List<String>> runs = filter.only(RUN).filter(ids -> !ids.contains(""));
+        if (runs.isPresent()) {
+            runs.get().forEach(run -> scan(Table.VERSIONS_BY_RUN, VersionDetails.ofRun(run), Optional.empty(), row -> {
+                String name = view.name(row.value().model());
+                if (filter.allows(Ranking.NAME, () -> name) && ofKind(row.value().model())) {
+                    offer(name, details(row.value()));
+                }
+                return true;
+            }));
+        } else {
+            eachModel(this::versionsOf);
+        }
+        return ranking.page("model_versions", place -> view.show(view.version(place.name(), place.number())), LONGEST);
+    }
+
+    private void versionsOf(String name, ModelName model) {
+        if (!ofKind(model)) {
+            return;
+        }
+        if (!ranking.byNumber()) {
+            scan(Table.VERSION_DETAILS, model + "/", Optional.empty(), row -> {
+                offer(name, row.value());
+                return true;
+            });
+            return;
+        }
+        for (DeclaredStage stage : DeclaredStage.values()) {
+            String prefix = VersionDetails.ofStage(model, stage);
+            scan(Table.VERSIONS_BY_STAGE, prefix,
+                    ranking.after().filter(last -> last.name().equals(name))
+                            .map(last -> prefix + Table.ordinal(Long.MAX_VALUE - last.number())),
+                    row -> offer(name, details(row.value())));
+        }
+    }
+
+    private VersionDetails details(VersionRef ref) {
+        return state.get(Table.VERSION_DETAILS, ref.key()).orElseThrow();
+    }
+
+    private boolean offer(String name, VersionDetails version) {
+        return ranking.offer(
+                new Ranking.Place(name, version.number(), version.createdAt().toEpochMilli(),
+                        version.updatedAt().toEpochMilli()),
+                () -> filter.on(Clause.NUMBER).allMatch(clause -> clause.matches(version.number()))
+                        && filter.allows(RUN, () -> version.run().orElse(""))
+                        && filter.allows(SOURCE, () -> view.source(version))
+                        && filter.allowsTags(key -> Optional.ofNullable(version.tags().get(key))));
+    }
+
+    /** Reads rows in batches until the reader returns false. */
+    private <T> void scan(Table<T> table, String prefix, Optional<String> after,
+            Predicate<RegistryState.Row<T>> reader) {
+        int batch = 64;
+        List<RegistryState.Row<T>> rows = state.range(table, prefix, after, batch);
+        while (rows.stream().allMatch(reader) && rows.size() == batch) {
+            rows = state.range(table, prefix, Optional.of(rows.getLast().key()), batch);
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package io.althing.mlflow;
+
+import io.althing.registry.Artifact;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegistryState;
+import io.althing.registry.StoredFile;
+import io.althing.registry.Table;
+import io.althing.registry.VersionDetails;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What the address of a new version leads to.
+ *
+ * @param files none if they are elsewhere
+ * @param original the version that the address names
+ * @param location where the original's files are, if they are elsewhere
+ */
+record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<String> location) {
+    private static final int MOST_FILES = 400;
+    private static final Source ELSEWHERE = new Source(List.of(), Optional.empty(), Optional.empty());
+    private static final Pattern LOGGED = Pattern.compile("models:/+(m-[0-9a-f]{32})/*");
+    private static final Pattern REGISTERED = Pattern.compile("models:/+(?:([^/]+)/([^/]+)|([^/]+)@([^/@]+))/*");
+    private static final Pattern PROXIED = Pattern.compile("(https?://[^/]+)" + Pattern.quote(View.FILES) + "(.+?)/*");
+    private static final Pattern WITH_ID = Pattern.compile("[0-9a-f]{32}");
+    private static final Pattern OUTSIDE = Pattern.compile("(^|[/\\\\:])\\.\\.($|[/\\\\?#])|\\x00");
+    private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
+
+    /** @param origin by which the client reaches this node */
+    static Source of(View view, String origin, String address) {
+        requireInside(address);
+        Matcher logged = LOGGED.matcher(address);
+        if (logged.matches()) {
+            return view.state().get(Table.LOGGED_MODELS, logged.group(1)).map(model -> uploaded(view, model.folder()))
+                    .orElse(ELSEWHERE);
+        }
+        Matcher registered = REGISTERED.matcher(address);
+        if (registered.matches() && !LOGGED.matcher("models:/" + registered.group(1)).matches()) {
+            return copy(view, registered.group(3) != null
+                    ? view.aliased(registered.group(3), registered.group(4))
+                    : named(view, registered.group(1), registered.group(2)));
+        }
+        Matcher proxied = PROXIED.matcher(address);
+        return proxied.matches()
+                ? proxied(view, decoded(proxied.group(2)), proxied.group(1).equalsIgnoreCase(origin))
+                : ELSEWHERE;
+    }
+
+    /** Another host may be another node, or somebody else's server: only an id in the path tells that the folder is ours. */
+    private static Source proxied(View view, String path, boolean here) {
+        Source found = ELSEWHERE;
+        if (path.startsWith(View.VERSIONS)) {
+            found = view.state().get(Table.VERSION_DETAILS, path.substring(View.VERSIONS.length()))
+                    .filter(version -> here)
+                    .map(version -> copy(view, version)).orElse(ELSEWHERE);
+        } else if (here || WITH_ID.matcher(path).find()) {
+            found = uploaded(view, path);
+        }
+        if (here && found.equals(ELSEWHERE)) {
+            throw Refusals.invalid("Invalid model version source: no files were uploaded to " + path + ".");
+        }
+        return found;
+    }
+
+    private static VersionDetails named(View view, String model, String version) {
+        if (version.matches("[0-9]{1,18}")) {
+            return view.version(model, Long.parseLong(version));
+        }
+        return version.equalsIgnoreCase("latest")
+                ? view.aliased(model, version)
+                : view.latest(view.model(model).model(), List.of(Names.stage(version))).stream().findFirst()
+                        .orElseThrow(() -> Refusals
+                                .notFound("No version of model " + model + " has the stage " + version + "."));
+    }
+
+    private static Source copy(View view, VersionDetails version) {
+        ModelVersion row = view.row(version);
+        return new Source(row.artifacts(), Optional.of(row),
+                Optional.of(view.location(version)).filter(elsewhere -> row.artifacts().isEmpty()));
+    }
+
+    private static Source uploaded(View view, String path) {
+        List<StoredFile> files = view.state().get(Table.FILES, path).map(List::of).orElseGet(() -> view.state()
+                .range(Table.FILES, path + "/", Optional.empty(), MOST_FILES + 1).stream().map(RegistryState.Row::value)
+                .toList());
+        if (files.size() > MOST_FILES) {
+            throw Refusals.invalid(path + " has more than " + MOST_FILES
+                    + " files, which is the most for one version; pack some into an archive.");
+        }
+        List<String> uploaders = files.stream().map(StoredFile::by).distinct().sorted().toList();
+        if (uploaders.size() > 1) {
+            throw Refusals.invalid("The files in " + path + " were uploaded by " + String.join(" and ", uploaders)
+                    + ". A version takes one person's files, so that nobody adds code to another's model; log the model again.");
+        }
+        return new Source(files.stream().map(file -> new Artifact(
+                file.path().substring(file.path().equals(path) ? path.lastIndexOf('/') + 1 : path.length() + 1),
+                "mlflow", file.digest(), file.size())).toList(),
+                Optional.empty(), Optional.empty());
+    }
+
+    /** Clients follow the address with their own rights. */
+    private static void requireInside(String address) {
+        if (address.length() > 4096) {
+            throw Refusals.invalid("Invalid model version source: it has more than 4096 characters.");
+        }
+        String plain = address;
+        for (String before = ""; !plain.equals(before); plain = decoded(plain)) {
+            before = plain;
+        }
+        if (OUTSIDE.matcher(plain).find()) {
+            throw Refusals.invalid(
+                    "Invalid model version source: '" + address + "'. It must not contain '..' or a null character.");
+        }
+    }
+
+    private static String decoded(String text) {
+        return ESCAPES.matcher(text).replaceAll(
+                escapes -> Matcher.quoteReplacement(URLDecoder.decode(escapes.group(), StandardCharsets.UTF_8)));
+    }
+}

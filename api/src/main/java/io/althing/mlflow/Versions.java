@@ -1,0 +1,75 @@
+package io.althing.mlflow;
+
+import io.althing.audit.json.Json;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
+import io.althing.registry.DeclaredStage;
+import io.althing.registry.TagText;
+import io.althing.registry.VersionDetails;
+import io.althing.store.Receipt;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Operations on versions that exist. */
+final class Versions {
+    private Versions() {}
+
+    static Future<Json> get(Exchange exchange) {
+        return exchange.read(view -> show(view, view.version(exchange.fields())));
+    }
+
+    static Future<Json> location(Exchange exchange) {
+        return exchange
+                .read(view -> Message.of("artifact_uri", Json.string(view.location(view.version(exchange.fields())))));
+    }
+
+    static Future<Json> update(Exchange exchange) {
+        return shown(exchange,
+                edit(exchange, Optional.of(exchange.fields().text("description").orElse("")), List.of(), List.of()));
+    }
+
+    static Future<Json> delete(Exchange exchange) {
+        return change(exchange, version -> new CatalogCommand.DeleteVersion(version.model(), version.version(), ""))
+                .map(Message.EMPTY);
+    }
+
+    static Future<Json> transition(Exchange exchange) {
+        DeclaredStage stage = Names.stage(exchange.fields().required("stage"));
+        boolean archive = exchange.fields().flag("archive_existing_versions");
+        if (archive && stage != DeclaredStage.STAGING && stage != DeclaredStage.PRODUCTION) {
+            throw Refusals.invalid("archive_existing_versions is only for the stages Staging and Production.");
+        }
+        return shown(exchange, change(exchange,
+                version -> new CatalogCommand.DeclareStage(version.model(), version.version(), stage, archive)));
+    }
+
+    static Future<Json> setTag(Exchange exchange) {
+        return edit(exchange, Optional.empty(), List.of(exchange.fields().tag()), List.of()).map(Message.EMPTY);
+    }
+
+    static Future<Json> deleteTag(Exchange exchange) {
+        return edit(exchange, Optional.empty(), List.of(), List.of(exchange.fields().required("key")))
+                .map(Message.EMPTY);
+    }
+
+    private static Future<Receipt> edit(Exchange exchange, Optional<String> description, List<TagText> tags,
+            List<String> untag) {
+        return change(exchange, version -> new CatalogCommand.EditVersion(version.model(), version.version(),
+                description, tags, untag));
+    }
+
+    private static Future<Receipt> change(Exchange exchange, Function<VersionDetails, Command> command) {
+        return exchange.change(view -> command.apply(view.version(exchange.fields())));
+    }
+
+    private static Future<Json> shown(Exchange exchange, Future<Receipt> change) {
+        return change
+                .compose(receipt -> exchange.readBack(receipt, view -> show(view, view.version(exchange.fields()))));
+    }
+
+    static Json show(View view, VersionDetails version) {
+        return Message.of("model_version", view.show(version));
+    }
+}

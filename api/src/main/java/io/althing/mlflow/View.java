@@ -1,0 +1,150 @@
+package io.althing.mlflow;
+
+import io.althing.audit.json.Json;
+import io.althing.http.Problem;
+import io.althing.registry.Alias;
+import io.althing.registry.DeclaredStage;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Model;
+import io.althing.registry.ModelDetails;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Table;
+import io.althing.registry.VersionDetails;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The registry at one moment, as MLflow's clients see it. Lookups throw the refusal that clients expect. One thread. */
+final class View {
+    /** The path of the artifact proxy. */
+    static final String FILES = "/api/2.0/mlflow-artifacts/artifacts/";
+    /** The proxy's folder with the files of each version. */
+    static final String VERSIONS = "althing-versions/";
+
+    private final RegistryState state;
+    private final String origin;
+    private final Map<ModelName, List<Alias>> aliases = new HashMap<>();
+
+    /** @param origin the scheme, host and port by which the client reaches this node */
+    View(RegistryState state, String origin) {
+        int level = FeatureLevel.agreed(state);
+        if (level < FeatureLevel.CATALOG) {
+            throw Problem.of("not-now", 409,
+                    "MLflow's API needs feature level " + FeatureLevel.CATALOG + "; the cluster is at " + level
+                            + ". Upgrade every node.")
+                    .asException();
+        }
+        this.state = state;
+        this.origin = origin;
+    }
+
+    RegistryState state() {
+        return state;
+    }
+
+    Optional<ModelDetails> find(String name) {
+        String key = ModelName.of(name).value();
+        return state.get(Table.MODELS, key).flatMap(model -> state.get(Table.MODEL_DETAILS, key));
+    }
+
+    ModelDetails model(String name) {
+        return find(name).orElseThrow(() -> Refusals.notFound("Registered Model with name=" + name + " not found"));
+    }
+
+    /** The version that the fields {@code name} and {@code version} give. */
+    VersionDetails version(Fields fields) {
+        return version(fields.required("name"), fields.number("version"));
+    }
+
+    VersionDetails version(String name, long number) {
+        return Optional.of(number).filter(any -> number > 0)
+                .flatMap(any -> VersionDetails.numbered(state, ModelName.of(name), number))
+                .orElseThrow(
+                        () -> Refusals.notFound("Model Version (name=" + name + ", version=" + number + ") not found"));
+    }
+
+    VersionDetails aliased(String name, String alias) {
+        ModelName model = model(name).model();
+        if (alias.equalsIgnoreCase("latest")) {
+            return newest(model)
+                    .orElseThrow(() -> Refusals.notFound("Latest version not found for model " + name + "."));
+        }
+        return state.get(Table.ALIASES, Table.key(model, Names.alias(alias))).flatMap(this::target)
+                .orElseThrow(() -> Refusals.invalid("Registered model alias " + alias + " not found."));
+    }
+
+    private Optional<VersionDetails> target(Alias alias) {
+        return state.get(Table.VERSION_DETAILS, Table.key(alias.model(), alias.version()));
+    }
+
+    Optional<VersionDetails> newest(ModelName model) {
+        return latest(model, List.of()).stream().max(Comparator.comparingLong(VersionDetails::number));
+    }
+
+    /** The highest version of each of these stages; none means all. */
+    List<VersionDetails> latest(ModelName model, List<DeclaredStage> stages) {
+        return Arrays.stream(DeclaredStage.values()).filter(stage -> stages.isEmpty() || stages.contains(stage))
+                .flatMap(stage -> state
+                        .range(Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage), Optional.empty(), 1)
+                        .stream())
+                .flatMap(row -> state.get(Table.VERSION_DETAILS, row.value().key()).stream()).toList();
+    }
+
+    ModelVersion row(VersionDetails version) {
+        return state.get(Table.VERSIONS, Table.key(version.model(), version.version())).orElseThrow();
+    }
+
+    String name(ModelName model) {
+        return state.get(Table.MODEL_DETAILS, model.value()).map(ModelDetails::called).orElse(model.value());
+    }
+
+    /** Where a client loads the version from. */
+    String location(VersionDetails version) {
+        return version.origin().location().or(version.origin()::source)
+                .filter(elsewhere -> row(version).artifacts().isEmpty())
+                .orElseGet(() -> origin + FILES + VERSIONS + version.model() + "/" + version.version());
+    }
+
+    String source(VersionDetails version) {
+        return version.origin().source().orElseGet(() -> location(version));
+    }
+
+    Json show(ModelDetails details) {
+        ModelName name = details.model();
+        Model model = state.get(Table.MODELS, name.value()).orElseThrow();
+        return new Message().text("name", details.called()).times(model.createdAt(), details.updatedAt())
+                .text("description", Optional.of(model.description()).filter(text -> !text.isEmpty()))
+                .list("latest_versions", latest(name, List.of()).stream().map(this::show))
+                .list("tags", state.all(Table.TAGS, name + "/").stream().map(tag -> tag(tag.key(), tag.value())))
+                .list("aliases", aliases(name).flatMap(alias -> target(alias).stream().map(version -> new Message()
+                        .text("alias", alias.name().value()).text("version", Long.toString(version.number())).json())))
+                .json();
+    }
+
+    Json show(VersionDetails version) {
+        return new Message().text("name", name(version.model())).text("version", Long.toString(version.number()))
+                .times(version.createdAt(), version.updatedAt()).text("user_id", version.registeredBy())
+                .text("current_stage", Names.of(version.stage())).text("description", row(version).description())
+                .text("source", source(version)).text("run_id", version.run().orElse(""))
+                .text("run_link", version.origin().runLink().orElse(""))
+                .text("model_id", version.origin().loggedModel()).text("status", "READY")
+                .list("tags", version.tags().entrySet().stream().map(tag -> tag(tag.getKey(), tag.getValue())))
+                .list("aliases", aliases(version.model()).filter(alias -> alias.version().equals(version.version()))
+                        .map(alias -> Json.string(alias.name().value())))
+                .json();
+    }
+
+    private Stream<Alias> aliases(ModelName model) {
+        return aliases.computeIfAbsent(model, name -> state.all(Table.ALIASES, name + "/")).stream();
+    }
+
+    private static Json tag(String key, String value) {
+        return new Message().text("key", key).text("value", value).json();
+    }
+}

@@ -1,0 +1,84 @@
+package io.althing.mlflow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HooksTest {
+    private final BlockingQueue<JsonObject> heard = new LinkedBlockingQueue<>();
+    private final HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            0);
+    private final TestRegion region;
+    private final Client adam;
+    private final String request;
+    private final String path;
+
+    HooksTest(@TempDir Path data) throws IOException {
+        receiver.createContext("/", exchange -> {
+            heard.add(new JsonObject(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+        });
+        receiver.start();
+        region = TestRegion.start(data);
+        adam = new Client(region, Town.ADMIN);
+        adam.model("before", "");
+        request = "{'name': 'ci', 'secret': 'hidden-key', 'url': 'http://127.0.0.1:" + receiver.getAddress().getPort()
+                + "/hidden-path', 'events': [{'entity': 'REGISTERED_MODEL', 'action': 'CREATED'}]}";
+        path = "webhooks/" + adam.ok("POST", "webhooks", request).getJsonObject("webhook").getString("webhook_id");
+    }
+
+    @AfterEach
+    void close() {
+        region.close();
+        receiver.stop(0);
+    }
+
+    private String next() throws InterruptedException {
+        return Objects.requireNonNull(heard.poll(30, TimeUnit.SECONDS)).getJsonObject("data").getString("name");
+    }
+
+    @Test
+    void a_webhook_hears_only_its_events_and_only_those_while_it_is_active() throws InterruptedException {
+        adam.version("before", "s3://a", "");
+        adam.model("first one", "");
+        assertThat(next()).isEqualTo("first one");
+
+        adam.ok("PATCH", path, "{'status': 'DISABLED'}");
+        adam.model("unheard", "");
+        adam.ok("PATCH", path, "{'status': 'ACTIVE'}");
+        adam.model("second", "");
+        assertThat(next()).isEqualTo("second");
+    }
+
+    @Test
+    void the_secret_is_shown_to_nobody_and_the_address_only_to_admins() {
+        assertThat(adam.get(path).encode()).contains("hidden-path").doesNotContain("hidden-key");
+        assertThat(new Client(region, Town.OPERATOR).refused("GET", "webhooks", "")).startsWith("403");
+        assertThat(
+                region.store().audit().entries(0, 100).stream().map(entry -> new String(entry, StandardCharsets.UTF_8)))
+                .anyMatch(entry -> entry.contains("webhook-changed")).noneMatch(entry -> entry.contains("hidden"));
+    }
+
+    @Test
+    void a_repeated_request_makes_no_second_webhook() {
+        adam.ok("POST", "webhooks", request);
+
+        assertThat(adam.get("webhooks").getJsonArray("webhooks")).hasSize(1);
+    }
+}

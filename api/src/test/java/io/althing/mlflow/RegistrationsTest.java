@@ -1,0 +1,170 @@
+package io.althing.mlflow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.http.Settings;
+import io.althing.registry.Actor;
+import io.althing.registry.Artifact;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
+import io.althing.registry.IoSchema;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Proposal;
+import io.althing.registry.Sha256;
+import io.althing.registry.Table;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import io.althing.store.Consistency;
+import io.althing.store.ForwardingStore;
+import io.althing.store.Receipt;
+import io.althing.store.StoreFailure;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RegistrationsTest {
+    private static final String LOGGED = "m-" + "0a".repeat(16);
+    private static final String FOLDER = "team/models/" + LOGGED + "/artifacts/";
+
+    private final AtomicBoolean leaderFails = new AtomicBoolean();
+    private final TestRegion region;
+    private final Client olga;
+
+    RegistrationsTest(@TempDir Path data) {
+        region = TestRegion.closed(data, store -> new ForwardingStore(store) {
+            @Override
+            public CompletableFuture<Receipt> propose(Proposal proposal, Duration deadline) {
+                return super.propose(proposal, deadline).thenApply(receipt -> {
+                    if (leaderFails.getAndSet(false)) {
+                        throw new StoreFailure(StoreFailure.Reason.OUTCOME_UNKNOWN, "the leader is gone");
+                    }
+                    return receipt;
+                });
+            }
+        }, Settings.on("127.0.0.1", 0));
+        olga = new Client(region, Town.OPERATOR);
+        olga.model("digits", "");
+    }
+
+    @AfterEach
+    void close() {
+        region.close();
+    }
+
+    private void upload(Actor actor, String name, String text) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        try (var upload = region.artifacts().begin(Sha256.of(text), bytes.length)) {
+            upload.write(ByteBuffer.wrap(bytes));
+            upload.commit();
+        }
+        region.propose(actor, new CatalogCommand.PutFile(FOLDER + name, Sha256.of(text), bytes.length));
+    }
+
+    private <T> List<T> rows(Table<T> table) {
+        return region.store().read(new Consistency.Local(), state -> state.all(table, "")).join().value();
+    }
+
+    private String location(String version) {
+        return olga.get("model-versions/get-download-uri?name=digits&version=" + version).getString("artifact_uri");
+    }
+
+    @Test
+    void a_request_repeated_on_a_new_connection_makes_no_second_version_but_one_after_its_answer_does() {
+        assertThat(olga.version("digits", "s3://a", "")).isEqualTo("1");
+        assertThat(olga.version("digits", "s3://b", "")).isEqualTo("2");
+
+        assertThat(new Client(region, Town.OPERATOR).version("digits", "s3://a", "")).isEqualTo("1");
+        assertThat(olga.version("digits", "s3://a", "")).isEqualTo("3");
+        assertThat(new Client(region, Town.ADMIN).version("digits", "s3://a", "")).isEqualTo("4");
+    }
+
+    @Test
+    void a_write_whose_leader_fails_succeeds_once() {
+        leaderFails.set(true);
+
+        assertThat(olga.version("digits", "s3://a", "")).isEqualTo("1");
+        assertThat(rows(Table.VERSIONS)).hasSize(1);
+    }
+
+    @Test
+    void a_copy_keeps_the_location_that_its_alias_had() {
+        olga.version("digits", "s3://a", "");
+        olga.ok("POST", "registered-models/alias", "{'name': 'digits', 'alias': '2026-q1', 'version': 1}");
+        String copy = olga.version("digits", "models:/digits@2026-q1", "");
+        olga.ok("DELETE", "model-versions/delete", "{'name': 'digits', 'version': '1'}");
+
+        assertThat(location(copy)).isEqualTo("s3://a");
+    }
+
+    @Test
+    void a_logged_model_has_its_files_and_signature_and_a_governed_alias_rolls_it_out_once() throws IOException {
+        upload(Town.OPERATOR, "data/weights", "weights");
+        upload(Town.OPERATOR, "MLmodel", """
+                signature:
+                  inputs: '[{"type": "double", "name": "age"}]'
+                  outputs: '[{"type": "tensor", "tensor-spec": {"dtype": "int64", "shape": [-1]}}]'
+                """);
+        olga.version("digits", "models:/" + LOGGED, "");
+        ModelVersion version = rows(Table.VERSIONS).getFirst();
+        assertThat(version.artifacts()).extracting(Artifact::name).containsExactly("MLmodel", "data/weights");
+        assertThat(version.ioSchema())
+                .isEqualTo(new IoSchema(List.of(new IoSchema.Tensor("age", "FP64", List.of(-1L, 1L))),
+                        List.of(new IoSchema.Tensor("output-1", "INT64", List.of(-1L, 1L)))));
+        assertThat(location("1"))
+                .isEqualTo(region.base() + "/api/2.0/mlflow-artifacts/artifacts/althing-versions/digits/1");
+
+        olga.ok("POST", "registered-models/set-tag",
+                "{'name': 'digits', 'key': 'althing.governed-alias', 'value': 'champion'}");
+        String champion = "{'name': 'digits', 'alias': 'champion', 'version': '1'}";
+        assertThat(olga.refused("POST", "registered-models/alias", champion)).startsWith("503");
+        Town.REGIONS.forEach(each -> region.propose(Town.node(each),
+                new Command.ConfirmArtifacts(version.model(), version.version(), each)));
+        olga.ok("POST", "registered-models/alias", champion);
+        olga.ok("POST", "registered-models/alias", champion);
+
+        assertThat(rows(Table.ROLLOUTS)).hasSize(1);
+        assertThat(rows(Table.ALIASES)).isEmpty();
+    }
+
+    @Test
+    void a_file_that_somebody_else_added_gets_into_no_version() throws IOException {
+        upload(Town.OPERATOR, "MLmodel", "flavors: {}");
+        upload(Town.ADMIN, "code/numpy.py", "print()");
+
+        assertThat(
+                olga.refused("POST", "model-versions/create", "{'name': 'digits', 'source': 'models:/" + LOGGED + "'}"))
+                .contains("adam and olga");
+    }
+
+    @Test
+    void mistakes_get_the_statuses_and_codes_after_which_clients_do_not_retry() {
+        String invalid = "400 INVALID_PARAMETER_VALUE";
+        assertThat(olga.refused("POST", "registered-models/create", "{'name': 'digits'}"))
+                .startsWith("400 RESOURCE_ALREADY_EXISTS");
+        assertThat(olga.refused("POST", "registered-models/create", "{'name': 'a/b'}")).startsWith(invalid);
+        assertThat(olga.refused("POST", "registered-models/create", "[")).startsWith(invalid);
+        assertThat(olga.refused("GET", "registered-models/get?name=x", ""))
+                .isEqualTo("404 RESOURCE_DOES_NOT_EXIST Registered Model with name=x not found");
+        assertThat(olga.refused("GET", "registered-models/alias?name=digits&alias=x", "")).startsWith(invalid);
+        assertThat(olga.refused("GET", "model-versions/get?name=digits&version=v1", ""))
+                .contains("must be an integer, got 'v1'");
+        assertThat(olga.refused("GET", "model-versions/get?name=digits&version=-1", "")).startsWith("404");
+        assertThat(olga.refused("POST", "model-versions/create", "{'name': 'digits', 'source': 's3://a/%252e%252e/b'}"))
+                .startsWith(invalid);
+        assertThat(olga.refused("POST", "runs/create", "{}")).startsWith("404 ENDPOINT_NOT_FOUND")
+                .contains("MLFLOW_TRACKING_URI");
+        assertThat(
+                new Client(region, Town.APPROVER).refused("DELETE", "registered-models/delete", "{'name': 'digits'}"))
+                .startsWith("403 PERMISSION_DENIED");
+        assertThat(new Client(region, Town.CONTROLLER).refused("GET", "registered-models/search", ""))
+                .startsWith("401 UNAUTHENTICATED");
+    }
+}
