@@ -82,7 +82,9 @@ record ModelFile(IoSchema schema, Optional<String> trainer, Optional<String> run
             tensors.add(new IoSchema.Tensor(
                     spec.path("name").asText(output ? "output-" + (tensors.size() + 1) : "input-" + tensors.size()),
                     type.get(),
-                    output && !onnx && shape.size() == 1 ? List.of(shape.getFirst(), 1L) : shape));
+                    output && !onnx && shape.size() == 1 ? List.of(shape.getFirst(), 1L) : shape,
+                    Optional.of(true).filter(optional -> !output && !spec.path("required").asBoolean(true)),
+                    Optional.empty()));
         }
         return tensors;
     }

@@ -123,8 +123,10 @@ final class Registrations {
                 .filter(file -> source.original()
                         .isEmpty() && file.name().equals(ModelFile.NAME) && file.size() <= ModelFile.MOST_BYTES)
                 .findFirst()
-                .map(file -> call.aside(() -> ModelFile.of(Files.readAllBytes(artifacts.find(file.digest())
-                        .orElseThrow(() -> Refusals.later("The model's files are still being copied to this node."))))))
+                .map(file -> call.here(artifacts.obtain(file.digest(), call.left().dividedBy(2)))
+                        .compose(found -> call.aside(() -> ModelFile.of(Files.readAllBytes(found
+                                .orElseThrow(() -> Refusals
+                                        .later("The model's files are still being copied to this node.")))))))
                 .orElseGet(() -> Future.succeededFuture(ModelFile.NONE));
     }
 

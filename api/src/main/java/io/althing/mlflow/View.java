@@ -10,6 +10,7 @@ import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
+import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import java.util.Arrays;
@@ -25,7 +26,7 @@ final class View {
     /** The path of the artifact proxy. */
     static final String FILES = "/api/2.0/mlflow-artifacts/artifacts/";
     /** The proxy's folder with the files of each version. */
-    static final String VERSIONS = "althing-versions/";
+    static final String VERSIONS = StoredFile.VERSIONS + "/";
 
     private final RegistryState state;
     private final String origin;
@@ -108,7 +109,7 @@ final class View {
     String location(VersionDetails version) {
         return version.origin().location().or(version.origin()::source)
                 .filter(elsewhere -> row(version).artifacts().isEmpty())
-                .orElseGet(() -> origin + FILES + VERSIONS + version.model() + "/" + version.version());
+                .orElseGet(() -> origin + FILES + StoredFile.folderOf(version.model(), version.version()));
     }
 
     String source(VersionDetails version) {

@@ -112,7 +112,7 @@ final class RecordSchemas {
             return schema.put("type", "string");
         } else if (type == long.class || type == Long.class || type == int.class || type == Integer.class) {
             return schema.put("type", "integer");
-        } else if (type == boolean.class) {
+        } else if (type == boolean.class || type == Boolean.class) {
             return schema.put("type", "boolean");
         } else if (type == Instant.class) {
             return schema.put("type", "string").put("format", "date-time");
