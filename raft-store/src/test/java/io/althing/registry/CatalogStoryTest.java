@@ -192,4 +192,16 @@ public class CatalogStoryTest {
                 .map(number -> VersionDetails.numbered(town.state(), DIGITS, number).orElseThrow().version().value()))
                 .containsExactly("v2", "2", "9");
     }
+
+    @Test
+    void a_rename_does_not_take_a_model_out_of_a_freeze() {
+        created(CHURN);
+        town.does(OPERATOR, new FreezeRollouts(new FreezeId(town.ulid()), Town.NOON.plusSeconds(86_400), List.of(),
+                List.of("churn"), "audit"));
+
+        assertThat(
+                town.refused(OPERATOR, new CatalogCommand.RenameModel(CHURN, new ModelName("free"), Optional.empty()))
+                        .detail())
+                .contains("althing unfreeze");
+    }
 }

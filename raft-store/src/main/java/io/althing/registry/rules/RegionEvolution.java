@@ -6,6 +6,7 @@ import io.althing.registry.Heartbeat;
 import io.althing.registry.Region;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,8 +47,10 @@ final class RegionEvolution {
     }
 
     static void holdsNothing(Draft draft, Region region, Applied at) {
-        draft.all(Table.VERSIONS, "").stream().filter(v -> v.verifiedIn().contains(region)).forEach(v -> draft.put(
-                Table.VERSIONS, Table.key(v.model(), v.version()),
-                v.verified(v.verifiedIn().stream().filter(r -> !r.equals(region)).toList(), v.ready(), at.index())));
+        TableScan.of(draft, Table.VERSIONS, "").filter(v -> v.verifiedIn().contains(region)).toList()
+                .forEach(v -> draft.put(
+                        Table.VERSIONS, Table.key(v.model(), v.version()),
+                        v.verified(v.verifiedIn().stream().filter(r -> !r.equals(region)).toList(), v.ready(),
+                                at.index())));
     }
 }

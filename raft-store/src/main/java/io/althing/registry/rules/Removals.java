@@ -6,6 +6,7 @@ import io.althing.registry.AliasName;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Event;
+import io.althing.registry.Freeze;
 import io.althing.registry.ModelName;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
@@ -129,6 +130,7 @@ public final class Removals {
         return CatalogDecisions.stale(context, model).or(() -> use(context.state(), model)
                 .map(why -> DecisionContext.notNow("in-use", model + " cannot be " + act + ": " + why)))
                 .or(() -> needsAdmin(context, model, act))
+                .or(() -> frozen(context, model, act))
                 .or(() -> Optional.of(context.state().range(Table.VERSION_DETAILS, model + "/", Optional.empty(),
                         MOST_VERSIONS + 1)).filter(rows -> rows.size() > MOST_VERSIONS)
                         .map(rows -> DecisionContext.notNow("too-many-versions", model + " cannot be " + act
@@ -146,6 +148,17 @@ public final class Removals {
         return targets.isEmpty()
                 ? open(state, model).findFirst().map(Removals::unfinished)
                 : Optional.of("its stop is not confirmed in " + regions);
+    }
+
+    /** A freeze names models, and would not follow. */
+    private static Optional<Outcome> frozen(DecisionContext context, ModelName model, String act) {
+        return Freeze.active(context.state(), context.at().time()).stream()
+                .filter(freeze -> !freeze.models().isEmpty()
+                        && Regions.all(context.state()).stream().anyMatch(region -> freeze.covers(model, region)))
+                .findFirst()
+                .map(freeze -> DecisionContext.notNow(StepGates.FROZEN,
+                        model + " cannot be " + act + " while a freeze names it; to lift that: althing unfreeze "
+                                + freeze.id() + " --models " + model));
     }
 
     /** A new model under the name has the old one's callers, and none of the tags by which policies ask for approvals. */
