@@ -40,6 +40,6 @@
 @if(!version.lineage().parameters().isEmpty())<details><summary>parameters</summary>@for(var set : version.lineage().parameters().entrySet())<div>${set.getKey()}: ${set.getValue()}</div>@endfor</details>@endif</td></tr>
 @endfor
 </tbody></table></div>
-@if(page.more())<p class="note"><a href="/console/audit?model=${page.model().name().value()}&amp;action=register-version">All versions</a> are in the audit log, and in <code>althing version list ${page.model().name().value()}</code></p>@endif
+@if(page.more())<p class="note"><a href="/console/audit?model=${page.model().name().value()}&amp;event=version-registered">All versions</a> are in the audit log, and in <code>althing version list ${page.model().name().value()}</code></p>@endif
 @endif</section>
 `)

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record AuditPage(PageLayout layout, Search search, List<StoryLine> entries, Optional<String> next) {
     /** What one can search by. */
-    static final List<String> FIELDS = List.of("model", "version", "region", "rollout", "actor", "action");
+    static final List<String> FIELDS = List.of("model", "version", "region", "rollout", "actor", "action", "event");
     private static final int PAGE = 50;
 
     public AuditPage {

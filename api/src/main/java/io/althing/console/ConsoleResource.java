@@ -17,6 +17,7 @@ import io.althing.http.ApiContext;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.registry.DeclaredStage;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
@@ -24,6 +25,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionId;
 import io.althing.search.AuditSearch;
 import io.althing.search.StateSubjects;
@@ -34,6 +36,7 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -220,8 +223,21 @@ public final class ConsoleResource implements Resource {
         }
     }
 
-    /** The log finds them faster than the state, which has them by name. */
+    /** The highest numbers first. */
     private List<VersionId> newest(ModelName model) {
+        List<VersionId> numbered = api.store()
+                .read(new Consistency.Local(), state -> Arrays.stream(DeclaredStage.values())
+                        .flatMap(stage -> state.range(Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage),
+                                Optional.empty(), NEWEST + 1).stream())
+                        .flatMap(row -> state.get(Table.VERSION_DETAILS, row.value().key()).stream())
+                        .sorted(Comparator.comparingLong(VersionDetails::number).reversed())
+                        .map(VersionDetails::version).toList())
+                .join().value();
+        return numbered.isEmpty() ? registered(model) : numbered;
+    }
+
+    /** Versions have no numbers below {@link FeatureLevel#CATALOG}. */
+    private List<VersionId> registered(ModelName model) {
         return history
                 .newest(EntryFilter.ALL.with(EntryField.MODEL, model.value()).with(EntryField.ACTION,
                         "register-version"), NEWEST + 1)

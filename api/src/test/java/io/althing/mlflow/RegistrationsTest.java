@@ -167,4 +167,12 @@ class RegistrationsTest {
         assertThat(new Client(region, Town.CONTROLLER).refused("GET", "registered-models/search", ""))
                 .startsWith("401 UNAUTHENTICATED");
     }
+
+    @Test
+    void the_console_lists_the_versions_of_a_renamed_model() {
+        olga.version("digits", "s3://a", ", 'description': 'from a notebook'");
+        olga.ok("POST", "registered-models/rename", "{'name': 'digits', 'new_name': 'numbers'}");
+
+        assertThat(olga.send("GET", "../../../console/models/numbers", "").body()).contains("from a notebook");
+    }
 }
