@@ -54,7 +54,7 @@ public record Journey(Rollout rollout, List<Part> parts) {
     private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
         RegionPolicy policy = ModelPolicies.of(state, rollout, part);
         String waits = part.open() || part.phase() == RegionRollout.Phase.MONITORING
-                ? StepGates.next(state, rollout.id(), part.region(), now)
+                ? StepGates.told(state, rollout.id(), part.region(), now)
                         .map(wait -> (unsaid(state, rollout, part, wait) ? "not confirmed yet; " : "") + wait.detail())
                         .orElse("")
                 : part.phase() == RegionRollout.Phase.ROLLED_BACK

@@ -116,7 +116,7 @@ final class RolloutResource implements Resource {
         List<RegionRollout> parts = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/");
         Clock now = StepGates.clock(state, Instant.now());
         Map<Region, StepGates.Wait> waits = new TreeMap<>();
-        parts.forEach(part -> StepGates.next(state, rollout.id(), part.region(), now)
+        parts.forEach(part -> StepGates.told(state, rollout.id(), part.region(), now)
                 .ifPresent(wait -> waits.put(part.region(), wait)));
         return new Whole(rollout, parts, waits);
     }

@@ -37,7 +37,8 @@ final class FreezeEnd {
         Matcher length = LENGTH.matcher(said);
         Matcher named = DAY_AND_TIME.matcher(said);
         try {
-            if (length.matches()) {
+            // elsewhere a capital M is a month
+            if (length.matches() && !text.contains("M")) {
                 return now.toInstant().truncatedTo(ChronoUnit.SECONDS)
                         .plus(length(Long.parseLong(length.group(1)), length.group(2)));
             }

@@ -43,6 +43,7 @@ final class RolloutWatch {
     private final SortedMap<String, Integer> shares = new TreeMap<>();
     /** This rollout's votes; the event of a result names only the vote. */
     private final Set<String> votes = new HashSet<>();
+    private final LongWaits waits = new LongWaits();
     private final Duration betweenReads;
     private Optional<String> lastSeen = Optional.empty();
     /** How many were opened since the last event. */
@@ -90,15 +91,11 @@ final class RolloutWatch {
                 }
                 RolloutShares served = RolloutShares.read(client, now.json());
                 now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
+                List<String> begun = waits.begun(now.json());
                 if (lastSeen.isEmpty() || ended.isPresent()) {
-                    shown = true;
-                    shownState = state;
-                    if (cluster.json()) {
-                        cluster.writeNext(now.json());
-                        cluster.out().flush();
-                    } else {
-                        cluster.print(now, (json, out) -> Views.rollout(json, served, out));
-                    }
+                    showWhole(now, served);
+                } else {
+                    begun.forEach(cluster::progress);
                 }
                 if (ended.isPresent()) {
                     if (monitoring && !cluster.json()) {
@@ -107,6 +104,7 @@ final class RolloutWatch {
                     }
                     return ended.get() == ExitCode.OK ? stillServed(client, now.json()) : ended.get();
                 }
+                requireReader();
                 unconfirmed.forEach(region -> requirePresent(client, region));
                 Thread guard = Thread.ofVirtual().start(() -> closeIfCutOff(client.first(events.region()), events));
                 try {
@@ -120,6 +118,24 @@ final class RolloutWatch {
             } catch (UserError e) {
                 outlast(e);
             }
+        }
+    }
+
+    private void showWhole(ApiResponse now, RolloutShares served) {
+        shown = true;
+        shownState = Views.text(now.json().path("rollout"), "state");
+        if (cluster.json()) {
+            cluster.writeNext(now.json());
+            cluster.out().flush();
+        } else {
+            cluster.print(now, (json, out) -> Views.rollout(json, served, out));
+        }
+    }
+
+    private void requireReader() {
+        if (cluster.outputClosed()) {
+            throw new UserError(ExitCode.OUTCOME_UNKNOWN,
+                    "standard output is full or closed. The rollout goes on: althing rollout watch " + rollout);
         }
     }
 
@@ -190,7 +206,9 @@ final class RolloutWatch {
 
     private Optional<String> answeringRegion(ApiClient client) {
         try {
-            return Optional.of(read(client).region());
+            ApiResponse now = read(client);
+            waits.begun(now.json()).forEach(cluster::progress);
+            return Optional.of(now.region());
         } catch (UserError none) {
             return Optional.empty();
         }
@@ -279,7 +297,7 @@ final class RolloutWatch {
                 if (event.type().equals("rollout-moved")) {
                     shownState = Views.text(event.data(), "state");
                 }
-                if (event.data().has("state")) {
+                if (event.data().has("state") || cluster.outputClosed()) {
                     return true;
                 }
             }
@@ -336,11 +354,11 @@ final class RolloutWatch {
         return line.length() <= room ? line : "    " + String.join("\n    ", lanes);
     }
 
-    /** The monitoring begins without the confirmation of regions that do not monitor. */
+    /** The monitoring begins without the confirmation of regions that do not monitor. One that has seen the version fail must confirm that it answers. */
     private static List<String> unconfirmed(JsonNode whole) {
         return Views.text(whole.path("rollout"), "state").equals("monitoring")
                 ? whole.path("waits").properties().stream()
-                        .filter(wait -> Views.text(wait.getValue(), "rule").equals("unconfirmed"))
+                        .filter(wait -> Set.of("unconfirmed", "failing").contains(Views.text(wait.getValue(), "rule")))
                         .map(Map.Entry::getKey).toList()
                 : List.of();
     }

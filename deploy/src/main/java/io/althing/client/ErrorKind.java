@@ -1,10 +1,13 @@
 package io.althing.client;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** What a script may conclude from an error. */
 public enum ErrorKind {
     ALREADY_EXISTS, NOT_FOUND, NOT_NOW, REFUSED, USAGE, UNAVAILABLE, OUTCOME_UNKNOWN;
+
+    private static final Pattern UNKNOWN_NAME = Pattern.compile("there is no (model|region) '");
 
     /** The kind that one of {@link ExitCode} stands for. */
     static ErrorKind of(int exitCode) {
@@ -22,7 +25,8 @@ public enum ErrorKind {
             case "already-exists" -> ALREADY_EXISTS;
             case "not-found" -> NOT_FOUND;
             case "not-now", "overloaded", "disk-full" -> NOT_NOW;
-            default -> REFUSED;
+            // the API calls an unknown name in a request's body invalid
+            default -> UNKNOWN_NAME.matcher(problem.detail()).find() ? NOT_FOUND : REFUSED;
         };
     }
 

@@ -58,4 +58,10 @@ class FreezeCommandTest {
         assertThat(run("unfreeze", ID)).isZero();
         assertThat(told.toString()).contains("there are 2 freezes", ID + " is lifted. These remain");
     }
+
+    @Test
+    void an_unknown_model_has_the_detailed_code_of_what_is_not_found() {
+        region.answer("POST /v1/freezes", 422, "{\"detail\": \"there is no model 'nope'\", \"field\": \"models\"}");
+        assertThat(run("freeze", "--until=3d", "--reason=sale", "--models=nope", "--detailed-exit-codes")).isEqualTo(7);
+    }
 }

@@ -25,7 +25,7 @@ class FreezeEndTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "soon", "mo", "2026-02-30", "monday 25:00", "sunday 24:00", "3", "-2h"})
+    @ValueSource(strings = {"", "soon", "mo", "2026-02-30", "monday 25:00", "sunday 24:00", "3", "-2h", "1M"})
     void anything_else_is_refused_with_examples(String text) {
         assertThatThrownBy(() -> FreezeEnd.read(text, FRIDAY)).isInstanceOf(UserError.class)
                 .hasMessageContaining("write monday");

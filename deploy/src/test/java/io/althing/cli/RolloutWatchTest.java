@@ -12,6 +12,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class RolloutWatchTest {
@@ -139,6 +141,49 @@ class RolloutWatchTest {
 
             assertThat(us.asked).filteredOn(asked -> asked.line().equals(EVENTS))
                     .extracting(FakeRegion.Asked::lastEvent).containsExactly("", "7.0");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"running, frozen", "running, window", "running, person", "monitoring, failing"})
+    void a_long_wait_is_told_once_and_waited_out(String state, String rule, @TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ID;
+            String waiting = """
+                    {"rollout": {"state": "%s"}, "waits": {"us-east": {"rule": "%s", "detail": "until Monday"}}}"""
+                    .formatted(state, rule);
+            us.answer(EVENTS, 200, "id: 7.0\n\n").answer("GET /v1/regions/us-east", 200, "{}")
+                    .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            us.beforeAnswer = () -> {
+                long reads = us.asked.stream().filter(asked -> asked.line().equals(read)).count();
+                if (reads < 4 && List.copyOf(us.asked).getLast().line().equals(read)) {
+                    us.answerOnce(read, 200, reads == 1 ? "{\"rollout\": {\"state\": \"running\"}}" : waiting);
+                    us.answerOnce(EVENTS, 200,
+                            "id: 8.0\ndata: {\"id\": \"8.0\", \"type\": \"io.althing.other.v1\", \"data\": {}}\n\n");
+                }
+            };
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var said = new StringWriter();
+
+            Cli.run(said, "rollout", "watch", ID, "--target", file.toString());
+
+            assertThat(said.toString()).containsOnlyOnce("until Monday").contains("was aborted");
+        }
+    }
+
+    @Test
+    void a_watch_ends_when_nobody_takes_its_output(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ID;
+            us.answer(EVENTS, 200, "").answerOnce(read, 200, "{\"rollout\": {\"state\": \"running\"}}")
+                    .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var closed = new PrintWriter(new StringWriter());
+            closed.close();
+
+            assertThat(Cli.run(closed, "rollout", "watch", ID, "--target", file.toString())).isEqualTo(4);
         }
     }
 }

@@ -51,15 +51,16 @@ final class Breakdown {
 
     /** Takes in a check; those with few users are joined. */
     void check(Visits visits) {
-        silent = ((resumed && silent) || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0;
+        // in the check in which an outage ends, stable's failures still excuse the canary's
+        silent = (silent && share(visits.canary()) > MOST)
+                || (((resumed && silent) || visits.canary().arrivals() > 0) && answered(visits.canary()) == 0);
         resumed = false;
         judged &= answered(visits.canary()) > 0;
         empty = taken(visits.canary()) == 0 ? empty + 1 : 0;
-        stable = stable.plus(visits.stable());
-        canary = canary.plus(visits.canary());
+        join(visits);
         long replaced = canary.failed() - canary.lost();
         boolean answers = share(canary) <= MOST;
-        if (replaced < FEW && answered(canary) < FEW) {
+        if (tooFew(canary)) {
             doubted = empty == 0 ? answers : doubted && empty < patience;
             return;
         }
@@ -71,6 +72,17 @@ final class Breakdown {
         judged = answers;
         stable = Visits.Count.NONE;
         canary = Visits.Count.NONE;
+    }
+
+    /** An outage of both versions tells nothing about the users after it. */
+    private void join(Visits visits) {
+        boolean afresh = canary.lost() >= FEW && !tooFew(visits.canary());
+        stable = afresh ? visits.stable() : stable.plus(visits.stable());
+        canary = afresh ? visits.canary() : canary.plus(visits.canary());
+    }
+
+    private static boolean tooFew(Visits.Count count) {
+        return count.failed() - count.lost() < FEW && answered(count) < FEW;
     }
 
     /**

@@ -32,7 +32,7 @@ final class Hindrances {
     private static final int COPIES_PER_LATE = 100;
     private static final int FEW = 10;
     /** Stored with the analysis, and recognised after a restart. */
-    private static final String SILENCE = "the version answered none of the last check's users";
+    private static final String SILENCE = "the version answered none of a check's users, and has not recovered since";
 
     private final RolloutAnalysis.Subject subject;
     /** The versions whose latest answers had no latencies; a check without answers changes nothing. */

@@ -3,15 +3,19 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.plan.AnalysisState;
 import io.althing.registry.FreezeId;
 import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.rules.StepGates;
+import io.althing.telemetry.Visits;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A breakdown that later users have neither confirmed nor ended. */
@@ -93,5 +97,45 @@ class SuspectedBreakdownTest extends UsersStory {
         failsBrieflyAfterACheck();
         world.passes(8_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    private static Visits.Count came(long all, long failed, long lost) {
+        return new Visits.Count(all, 0, failed - lost, 0, failed, lost);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 880, SUSPECTED", "60, 880, SILENT", "0, 0, ANSWERS"})
+    void an_outage_of_both_versions_hides_none_in_the_check_after_it(long percentLost, long failed,
+            AnalysisState.Health health) {
+        var breakdown = new Breakdown("users", 10);
+        for (int i = 0; i < 3; i++) {
+            breakdown.check(new Visits(came(100, 100, 100), came(900, 900, 900)));
+        }
+        breakdown.check(new Visits(came(100, percentLost, percentLost), came(900, failed, 9 * percentLost)));
+        assertThat(breakdown.health()).isEqualTo(health);
+    }
+
+    @Test
+    void a_resumed_monitoring_tells_that_the_version_has_failed_also_in_a_freeze() {
+        policy("blueGreen: {keep: 6s}", "interval: 1s, maxDuration: 20s", ANY_ERRORS);
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(3);
+        assertThat(told(id).rule()).isEqualTo("monitoring");
+        users.failing = 1;
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        world.resume(id);
+        assertThat(told(id).rule()).isEqualTo(StepGates.FAILING);
+        assertThat(told(id).detail()).contains("has seen v2 fail", " s more", "--without-evidence")
+                .doesNotContain("compares");
+
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(10),
+                List.of(), List.of(), "weekend"));
+        assertThat(told(id).rule()).isEqualTo(StepGates.FAILING);
+        assertThat(told(id).detail()).contains("frozen until");
+    }
+
+    private StepGates.Wait told(RolloutId id) {
+        return world.read(state -> StepGates.told(state, id, AP, StepGates.clock(state, world.time().wall())))
+                .orElseThrow();
     }
 }

@@ -249,6 +249,11 @@ public final class ClusterOptions {
         return mixee.commandLine().getOut();
     }
 
+    /** Whether nobody takes the output any more, as when the reader of a pipe has left. */
+    public boolean outputClosed() {
+        return verbatim().checkError() || System.out.checkError();
+    }
+
     /** Where it is told what went wrong. */
     public PrintWriter err() {
         return mixee.commandLine().getErr();

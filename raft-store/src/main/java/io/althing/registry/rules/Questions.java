@@ -32,6 +32,25 @@ public final class Questions {
         return part.phase() == RegionRollout.Phase.MONITORING && of(state, part).isPresent();
     }
 
+    /** What a resumed monitoring waits for, before whatever else holds it up. */
+    static Optional<StepGates.Wait> failing(RegistryState state, RolloutSteps.Place place, StepGates.Wait other) {
+        boolean frozen = other.rule().equals(StepGates.FROZEN);
+        if (!inMonitoring(state, place.part()) || !(frozen || other.rule().equals("monitoring"))) {
+            return Optional.empty();
+        }
+        String left = of(state, place.part()).flatMap(Question::measuresUntil).map(until -> until - Silence.now(state))
+                .filter(millis -> millis > 0 && !frozen)
+                .map(millis -> ", for " + Math.ceilDiv(millis, 1000)
+                        + " s more before it asks again; to keep it all the same: althing rollout resume "
+                        + place.rollout().id() + " --without-evidence --reason TEXT")
+                .orElse("");
+        return StepGates.wait(StepGates.FAILING, place.part().region() + " has seen " + place.rollout().version()
+                + " fail, and waits until it answers" + left
+                + (other.detail().equals(StepGates.compares(place))
+                        ? StepGates.orAbort(place)
+                        : ". " + other.detail()));
+    }
+
     /** An answer to a step's question lasts into later steps, but not into the monitoring. */
     private static Optional<Question> of(RegistryState state, RegionRollout part) {
         return part.compares()

@@ -34,6 +34,8 @@ public final class StepGates {
     public static final String FROZEN = "frozen";
     /** The rule of a pause without a duration. */
     public static final String PERSON = "person";
+    /** The rule of a monitoring that has seen the version fail, and was resumed. */
+    public static final String FAILING = "failing";
     /** So many closed windows in a row are followed: a month of daily ones. Every plan of the controller pays for them. */
     private static final int MOST_WINDOWS = 40;
     private static final int MOST_DESCRIPTIONS = 3;
@@ -63,6 +65,12 @@ public final class StepGates {
                                 .filter(silent -> place.part().open() || place.part().compares())
                                 .map(silent -> new Wait(wait.rule(), silent + ". " + wait.detail())).orElse(wait)))
                 .orElseGet(() -> Optional.of(new Wait("no-such-rollout", "no rollout " + rollout + " in " + region)));
+    }
+
+    /** The wait as people are told it. No decision depends on it. */
+    public static Optional<Wait> told(RegistryState state, RolloutId rollout, Region region, Clock now) {
+        return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
+                .flatMap(place -> Questions.failing(state, place, wait)).orElse(wait));
     }
 
     /** What the registry's clock would say if it were asked now: the time of the log never goes back, so it may be ahead of the wall clock. */
@@ -147,12 +155,7 @@ public final class StepGates {
                     : part.region() + " has not confirmed yet that it rolled " + rollout.version() + " back");
         }
         if (part.phase() == RegionRollout.Phase.MONITORING) {
-            return rolledBackByAgent(state, place).or(() -> wait("monitoring",
-                    part.region() + " compares " + rollout.version()
-                            + " with the version before until it has served it for "
-                            + place.policy().monitoring().map(m -> PolicyRanges.duration(m.durationMillis()))
-                                    .orElse("a while")
-                            + orAbort(place)));
+            return rolledBackByAgent(state, place).or(() -> wait("monitoring", compares(place)));
         }
         if (part.full() || part.phase() == RegionRollout.Phase.ROLLED_BACK) {
             return wait("finished-here", part.region() + " is " + part.phase());
@@ -162,6 +165,13 @@ public final class StepGates {
             return wait("region-paused", part.region() + " is paused or absent");
         }
         return Optional.empty();
+    }
+
+    static String compares(RolloutSteps.Place place) {
+        return place.part().region() + " compares " + place.rollout().version()
+                + " with the version before until it has served it for "
+                + place.policy().monitoring().map(m -> PolicyRanges.duration(m.durationMillis())).orElse("a while")
+                + orAbort(place);
     }
 
     /** Why no region of the rollout takes any step. */
@@ -358,7 +368,7 @@ public final class StepGates {
         return mirrored ? 0 : part.weightBasisPoints();
     }
 
-    private static String orAbort(RolloutSteps.Place place) {
+    static String orAbort(RolloutSteps.Place place) {
         return "; to end the rollout: althing rollout abort " + place.rollout().id();
     }
 

@@ -83,7 +83,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     public enum Health {
         /** It has had too few users since the agent started, or since a check in which it answered nobody. */
         UNKNOWN, ANSWERS,
-        /** It answered none of the last check's users. It may be blameless, as while its server restarts. */
+        /** It answered none of a check's users, and has failed for most in each check since. It may be blameless, as while its server restarts. */
         SILENT,
         /** Later users have yet to confirm its breakdown. */
         SUSPECTED, BROKEN_DOWN
