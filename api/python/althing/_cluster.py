@@ -20,7 +20,7 @@ class Cluster:
 
     def __init__(self, target: str | os.PathLike[str] | None, token: str | None) -> None:
         self.file, self._token_file = _choose(target or os.environ.get("ALTHING_TARGET", "").strip())
-        if not self.file.exists():
+        if not os.path.exists(self.file):
             raise InvalidInput(
                 f"there is no {self.file}; start a cluster with `althing up`, or name its endpoints.json"
                 " as Client(target) or in ALTHING_TARGET"
@@ -51,7 +51,7 @@ class Cluster:
 
     def _listed(self, principal: str, how: str) -> str:
         file = self.file.parent / "tokens.json"
-        if file.exists():
+        if os.path.exists(file):
             with _json(file, "an object of principals and tokens") as tokens:
                 if principal in tokens:
                     return _checked(tokens[principal])
@@ -71,8 +71,8 @@ def _choose(target: str | os.PathLike[str]) -> tuple[Path, Path | None]:
         return current or (Path("althing-data", "endpoints.json").absolute(), None)
     if "://" in str(target):
         raise InvalidInput(f"{target} is an address; give the path of the cluster's endpoints.json")
-    file = Path(target).expanduser().absolute()
-    if file.is_dir():
+    file = Path(os.path.expanduser(target)).absolute()
+    if os.path.isdir(file):
         file /= "endpoints.json"
     try:
         current, contexts = _contexts()

@@ -78,9 +78,9 @@ def _content(source: object) -> Path | bytes:
             f"a {type(source).__name__} is neither a path nor bytes; export the model to ONNX, and give its file or"
             " its SerializeToString()"
         )
-    path = Path(source).expanduser()
-    if not path.is_file():
-        remedy = "; `althing version register` takes a directory" if path.is_dir() else ""
+    path = Path(os.path.expanduser(source))
+    if not os.path.isfile(path):
+        remedy = "; `althing version register` takes a directory" if os.path.isdir(path) else ""
         raise InvalidInput(f"{path.absolute()} is no file{remedy}")
     return path
 
@@ -95,8 +95,8 @@ def _beside(model: Path | bytes, name: str) -> Path:
     if isinstance(model, bytes):
         raise InvalidInput(f"the model keeps weights in '{name}'; give the path of its file, with that one beside it")
     folder = model.parent.resolve()
-    weights = (folder / name).resolve()
-    if weights != folder / name or folder not in weights.parents or "/." in "/" + name or not weights.is_file():
+    weights = folder / name
+    if not os.path.isfile(weights) or weights != weights.resolve() or folder not in weights.parents or "/." in "/" + name:
         raise InvalidInput(
             f"{model} keeps weights in '{name}', which is missing, hidden, a link or outside its directory; nothing"
             " was sent. If it belongs to the model, copy it beside the model"

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import http.client
 import json
+import re
 import socket
 import ssl
 from dataclasses import dataclass
@@ -73,9 +74,11 @@ def _connect(url: str, authorities: Path | None) -> http.client.HTTPConnection:
     try:
         parts = urlsplit(url)
         host, port = parts.hostname, parts.port
+        # as they will be sent; a UnicodeError is a ValueError
+        sent = (host or "").encode("idna") + (parts.path + parts.query).encode("ascii")
     except ValueError:
         host = None
-    if not host or parts.scheme not in ("http", "https"):
+    if not host or parts.scheme not in ("http", "https") or re.search(rb"[^!-~]", sent):
         raise InvalidInput(f"{url} is no address; write https://HOST:PORT or http://HOST:PORT")
     try:
         if parts.scheme == "http":

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import mmap
 from collections.abc import Iterator
+from pathlib import PurePosixPath
 from typing import Union
 
 from ._errors import InvalidInput
@@ -106,7 +107,7 @@ class Model:
             kind, message = unread.pop()
             if kind == "place":
                 if message.text(1) == "location":
-                    names.add(message.text(2))
+                    names.add(PurePosixPath(message.text(2)).as_posix())
             # a forest's attributes have millions of fields
             elif message.mentions(b"location"):
                 unread += [(part, each) for number, part in _PARTS[kind].items() for each in message.all(number)]
@@ -135,6 +136,11 @@ class Model:
             raise InvalidInput(
                 f"the model's '{name}' is no tensor of numbers, booleans or texts, so the gateway cannot serve it;"
                 " export the model with such tensors"
+            )
+        if not kind.one(1).all(2):
+            raise InvalidInput(
+                f"the model declares no shape for '{name}'; give schema=, or use `althing version register`, which"
+                " runs the model"
             )
         lengths = [dimension.number(1, -1) for dimension in kind.one(1).one(2).all(1)]
         return {"name": name, "datatype": datatype, "shape": [n if 0 < n < 1 << 63 else -1 for n in lengths]}

@@ -7,6 +7,7 @@ from ._errors import RolloutFailed
 from ._records import Json, Rollout
 
 _FAILED = ("succeeded-partly", "aborted", "rolled-back", "recovered", "escalated")
+_DOUBTS = ("unconfirmed", "failing")
 _ALL_USERS = 10_000
 
 
@@ -41,7 +42,7 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool) -> bool:
 
 def _unconfirmed(rollout: Rollout, targets: dict[str, Json]) -> list[str]:
     if rollout.state == "monitoring":
-        return [region for region, wait in rollout.raw["waits"].items() if wait["rule"] == "unconfirmed"]
+        return [region for region, wait in rollout.raw["waits"].items() if wait["rule"] in _DOUBTS]
     return [
         region
         for region, target in targets.items()

@@ -17,6 +17,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import althing
+from althing import _files
 
 HOME = Path(os.environ["ALTHING_TARGET"]).parent
 ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
@@ -50,6 +51,13 @@ def act(principal, rollout, verb):
     body = b'{"meaning": "approve"}' if verb == "approve" else b'{"reason": "not today"}'
     status, said = http(f"{US['api']}/v1/rollouts/{rollout.id}/{verb}", body, headers)
     assert status == 200, said
+
+
+def within(numbers, content):
+    """Nested protobuf fields."""
+    for number in reversed(numbers):
+        content = bytes([number << 3 | 2, len(content)]) + content
+    return content
 
 
 class LosesAnswers(BaseHTTPRequestHandler):
@@ -184,17 +192,34 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.InvalidInput, self.client.register, self.model, "v2", self.folder / "model.onnx")
 
     def test_weights_of_a_constant_or_a_branch_are_found(self):
-        def within(numbers, content):
-            for number in reversed(numbers):
-                content = bytes([number << 3 | 2, len(content)]) + content
-            return content
-
         place = within([1], b"location") + within([2], b"apart.data")
         # from the graph by node and attribute to a tensor, or to another graph's initializer
         for path in ([7, 1, 5, 5, 13], [7, 1, 5, 6, 5, 13]):
             with self.assertRaisesRegex(althing.InvalidInput, "keeps weights in 'apart.data'"):
                 graph = within(path[1:], place) + within([11], b"") + within([12], b"")
                 self.client.register(self.model, "v1", within(path[:1], graph), schema={"inputs": [], "outputs": []})
+
+    def test_weights_may_be_named_from_the_current_folder(self):
+        place = within([5, 13], within([1], b"location") + within([2], b"./w.bin"))
+        (self.folder / "m.onnx").write_bytes(within([7], place + within([11], b"") + within([12], b"")))
+        (self.folder / "w.bin").write_bytes(b"1")
+        files, _ = _files.of_model(self.folder / "m.onnx", "onnx", {"inputs": [], "outputs": []})
+        self.assertEqual(["m.onnx", "w.bin"], [file.name for file in files])
+
+    def test_an_undeclared_shape_is_not_taken_for_a_scalar(self):
+        scalar = within([1], b"scalar") + within([2, 1], b"\x08\x01" + within([2], b""))
+        undeclared = within([1], b"open") + within([2, 1], b"\x08\x01")
+        for given, taken in ((scalar, undeclared), (undeclared, scalar)):
+            with self.assertRaisesRegex(althing.InvalidInput, "no shape for 'open'; give schema="):
+                self.client.register(self.model, "v1", within([7], within([11], given) + within([12], taken)))
+
+    def test_odd_paths_and_addresses_are_invalid_input(self):
+        for path in ("~$model.onnx", "m" * 300):
+            self.assertRaises(althing.InvalidInput, self.client.register, self.model, "v1", path)
+            self.assertRaises(althing.InvalidInput, althing.Client, path)
+        own = self.nobody()
+        for address in (own.replace("//", "// "), own + "/a b", own + "/ä"):
+            self.assertRaises(althing.InvalidInput, self.client.send_labels, self.model, {"r-1": 1}, to=address)
 
     def test_a_change_whose_answer_is_lost_takes_effect_once_at_the_next_region(self):
         self.client_of(self.nobody(), self.proxy(), US["api"]).create_model(self.model)
