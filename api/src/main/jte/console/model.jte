@@ -31,9 +31,7 @@
 @for(var version : page.versions())
 <tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div></td>
 <td>@template.console.readiness(version = version)
-<div><button type="button" data-post="/v1/rollouts" data-field="reason" data-body="${page.request(version)}" data-what="${page.trial(version)}" disabled="${!page.layout().operates() || !version.ready()}">Roll out</button>
-@if(!page.where(version.version()).isEmpty())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(version.version())}" data-what="${page.recall().words(version.version())}" disabled="${!page.recall().allowed()}">Roll back</button>@endif
-@if(version.quarantine().isPresent())<button type="button" data-post="/v1/models/${page.model().name().value()}/versions/${version.version().value()}/lift-quarantine" data-field="reason" data-required data-body="{}" data-what="${version.version().value()} may be rolled out again, and a rollback may return to it." disabled="${!page.layout().operates()}">Lift quarantine</button>@endif</div></td>
+@template.console.versionButtons(page = page, version = version)</td>
 <td>@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>
 @for(String metric : page.metrics())<td class="number" data-label="${metric}">${version.metrics().getOrDefault(metric, "–")}</td>@endfor
 <td class="note">@for(String words : page.origin(version))<div>${words}</div>@endfor

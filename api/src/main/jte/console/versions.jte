@@ -7,16 +7,17 @@
 <h1><a href="/console/models/${model}">${model}</a> ${String.join(" and ", columns.stream().map(column -> column.name()).toList())}</h1>
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(!page.fault().isEmpty())<p class="band" role="alert">${page.fault()}</p>@endif
-@if(page.incompatible())<p class="doubtful">Their inputs or outputs differ, so one cannot be rolled out where the other is served.</p>@endif
+@if(page.incompatible())<p class="doubtful">Their inputs or outputs differ, so the newer one cannot be rolled out where the older one is served.</p>@endif
 @if(!columns.isEmpty())
 <section><table class="sides">
 <thead><tr><td></td>@for(var column : columns)<th scope="col"><a href="/console/models/${model}/versions/${column.name()}">${column.name()}</a></th>@endfor</tr></thead><tbody>
 <tr><th scope="row">Description</th>@for(var column : columns)<td>${column.version().description().isEmpty() ? "–" : column.version().description()}</td>@endfor</tr>
 <tr><th scope="row">Registered</th>@for(var column : columns)<td>@template.console.time(at = column.version().createdAt())
-@if(column.registered().isPresent())<div>by ${column.registered().get().who()}</div>@endif
+@if(column.by().isPresent())<div>by ${column.by().get()}</div>@endif
 <div class="links">@if(column.registered().isPresent())<a href="/console/audit/${column.registered().get().auditIndex()}">entry ${column.registered().get().auditIndex()}</a> @endif<a href="/console/audit?model=${model}&amp;version=${column.name()}">all its entries</a></div></td>@endfor</tr>
 <tr><th scope="row">State</th>@for(var column : columns)<td>@template.console.readiness(version = column.version())
-<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region yet" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div></td>@endfor</tr>
+@if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region yet" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif
+@template.console.versionButtons(page = page.parent(), version = column.version())</td>@endfor</tr>
 <tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${column.registered().isPresent() ? "none" : "–"}@endif
 @for(var rollout : column.rollouts())<div class="attempt"><a href="/console/rollouts/${rollout.id().value()}">${Words.of(rollout.state())}</a>
 <div class="note">${rollout.why()}</div><div class="note">requested by ${rollout.requestedBy()}, @template.console.time(at = rollout.requestedAt())</div></div>@endfor

@@ -8,7 +8,11 @@ import io.althing.history.Happened;
 import io.althing.history.LogEntry;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
 import io.althing.search.AuditSearch;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -38,6 +42,17 @@ record LogWalk(AuditSearch search) {
                 .flatMap(page -> page.orElseThrow().entries().stream())
                 .map(entry -> new LogEntry(entry.index(), CODEC.read(entry.bytes())))
                 .flatMap(entry -> entry.events(type).map(event -> new Found<>(event, entry)));
+    }
+
+    /** The entry that registered the version. It is found by its time, since the version and its model may have had other names. */
+    Optional<Happened> registration(ModelVersion version) {
+        Instant at = version.createdAt().truncatedTo(ChronoUnit.MILLIS);
+        return back(Event.VersionRegistered.class,
+                EntryFilter.ALL.between(Optional.of(at), Optional.of(at.plusMillis(1))), Optional.empty())
+                .filter(found -> found.event().artifacts().equals(version.artifacts()))
+                .max(Comparator.comparingInt(found -> (found.event().model().equals(version.model()) ? 1 : 0)
+                        + (found.event().version().equals(version.version()) ? 1 : 0)))
+                .map(Found::happened);
     }
 
     /** The entries about the model. */

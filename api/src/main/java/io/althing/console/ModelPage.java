@@ -122,6 +122,15 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
                 .anyMatch(place -> place.target().stable().isPresent() || place.target().canary().isPresent());
     }
 
+    /** What the version was registered without, so that it can never be rolled out. */
+    public static Optional<String> lack(ModelVersion version) {
+        if (version.artifacts().isEmpty()) {
+            return Optional.of("files");
+        }
+        return Optional.of("signature")
+                .filter(lacking -> version.ioSchema().inputs().isEmpty() || version.ioSchema().outputs().isEmpty());
+    }
+
     /** What a rollout of the version is asked for with. */
     public String request(ModelVersion version) {
         return "{\"model\":\"" + model.name() + "\",\"version\":\"" + version.version() + "\"}";

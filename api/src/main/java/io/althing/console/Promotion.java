@@ -47,7 +47,7 @@ public record Promotion(boolean pauses, boolean windows, List<Region> closed) {
     List<RolloutPage.Action> actions(String path, boolean allowed) {
         var end = new RolloutPage.Action("End pauses", path, allowed, windows ? "" : "reason", "{}", "");
         if (closed.isEmpty()) {
-            return List.of(end);
+            return pauses ? List.of(end) : List.of();
         }
         var pass = new RolloutPage.Action((pauses ? "End pauses and go" : "Go") + " on outside the windows of "
                 + closed.stream().map(Region::value).collect(Collectors.joining(", ")), path, allowed, "reason", "{}",

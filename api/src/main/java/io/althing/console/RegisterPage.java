@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * The form for a new version of a model.
  *
- * @param served a version that a region has as its stable one; only a version with the same inputs and outputs can follow it
+ * @param served a version that a region has as its stable one; only a version with compatible inputs and outputs can follow it
  */
 public record RegisterPage(PageLayout layout, ModelName model, Optional<ModelVersion> served) {
     private static final RecordJson JSON = new RecordJson();

@@ -4,6 +4,8 @@ import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.history.Happened;
 import io.althing.registry.Event;
+import io.althing.registry.InterfaceChange;
+import io.althing.registry.IoSchema;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
@@ -11,10 +13,12 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.VersionDetails;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,9 +31,10 @@ import java.util.stream.Stream;
 /**
  * One version of a model, or two side by side: all that was registered with each, by whom, and how its rollouts ended.
  *
+ * @param parent the model's page, for the versions' buttons
  * @param fault why a version that was asked for is missing, or the audit log could not be read; empty if all is there
  */
-public record VersionsPage(PageLayout layout, ModelName model, List<Column> columns, Optional<VersionChoice> choice,
+public record VersionsPage(ModelPage parent, List<Column> columns, Optional<VersionChoice> choice,
         String fault) {
     /** So many of a version's rollouts are shown. */
     public static final int ROLLOUTS = 10;
@@ -38,13 +43,23 @@ public record VersionsPage(PageLayout layout, ModelName model, List<Column> colu
         columns = List.copyOf(columns);
     }
 
+    public PageLayout layout() {
+        return parent.layout();
+    }
+
+    public ModelName model() {
+        return parent.model().name();
+    }
+
     /**
      * A version.
      *
+     * @param by who registered it
      * @param registered its entry in the audit log; empty if that cannot be read
      * @param rollouts the newest first
      */
-    public record Column(ModelVersion version, Optional<Happened> registered, List<Rollout> rollouts) {
+    public record Column(ModelVersion version, Optional<String> by, Optional<Happened> registered,
+            List<Rollout> rollouts) {
         public Column {
             rollouts = List.copyOf(rollouts);
         }
@@ -92,9 +107,13 @@ public record VersionsPage(PageLayout layout, ModelName model, List<Column> colu
                 .map(name -> name.isEmpty() ? "Name two versions." : model + " has no version " + name + ".")
                 .orElse("");
         List<Column> columns = names.stream().flatMap(name -> find.apply(name).stream())
-                .map(version -> new Column(version, Optional.empty(), List.of())).toList();
-        return state.get(Table.MODELS, model.value()).filter(known -> names.size() > 1 || fault.isEmpty())
-                .map(known -> new VersionsPage(layout.about(model), model, columns,
+                .map(version -> new Column(version,
+                        state.get(Table.VERSION_DETAILS, Table.key(model, version.version()))
+                                .flatMap(VersionDetails::registeredBy),
+                        Optional.empty(), List.of()))
+                .toList();
+        return ModelPage.of(state, model, layout).filter(known -> names.size() > 1 || fault.isEmpty())
+                .map(known -> new VersionsPage(known, columns,
                         Optional.of(new VersionChoice(model, List.of(), true, names.getFirst(), names.getLast())),
                         fault));
     }
@@ -106,25 +125,27 @@ public record VersionsPage(PageLayout layout, ModelName model, List<Column> colu
      */
     VersionsPage told(List<String> newest, boolean more, LogWalk log, RegistryStore store) {
         Optional<VersionChoice> form = choice.flatMap(asked -> asked.a().equals(asked.b()) && fault.isEmpty()
-                ? VersionChoice.around(model, newest, more, asked.b())
-                : Optional.of(new VersionChoice(model, newest, more, asked.a(), asked.b())));
-        return new VersionsPage(layout, model,
-                columns.stream().map(column -> told(column.version(), log, store)).toList(), form, fault);
+                ? VersionChoice.around(model(), newest, more, asked.b())
+                : Optional.of(new VersionChoice(model(), newest, more, asked.a(), asked.b())));
+        return new VersionsPage(parent,
+                columns.stream().map(column -> told(column, log, store)).toList(), form, fault);
     }
 
-    private Column told(ModelVersion version, LogWalk log, RegistryStore store) {
-        EntryFilter own = LogWalk.about(model).with(EntryField.VERSION, version.version().value());
+    private Column told(Column column, LogWalk log, RegistryStore store) {
+        ModelVersion version = column.version();
+        Optional<Happened> registered = log.registration(version);
+        EntryFilter own = LogWalk.about(model()).with(EntryField.VERSION, version.version().value());
         List<RolloutId> ids = log.back(Event.RolloutRequested.class, own, Optional.empty()).map(LogWalk.Found::event)
                 .filter(request -> request.version().equals(version.version())).limit(ROLLOUTS)
                 .map(Event.RolloutRequested::rollout).toList();
         return new Column(version,
-                log.back(Event.VersionRegistered.class, own, Optional.empty()).findFirst().map(LogWalk.Found::happened),
+                column.by().or(() -> registered.map(Happened::who)), registered,
                 store.read(new Consistency.Local(), state -> ids.stream()
                         .flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream()).toList()).join().value());
     }
 
     VersionsPage withoutLog(String why) {
-        return new VersionsPage(layout, model, columns, choice,
+        return new VersionsPage(parent, columns, choice,
                 (fault + " The history cannot be read, so registrations and rollouts are not shown: " + why).strip());
     }
 
@@ -136,9 +157,12 @@ public record VersionsPage(PageLayout layout, ModelName model, List<Column> colu
                 group("Files", VersionsPage::files)).filter(group -> !group.facts().isEmpty()).toList();
     }
 
-    /** Whether the registry would refuse a rollout of one version where the other is served. */
+    /** Whether the registry would refuse a rollout of the newer version where the older one is served. */
     public boolean incompatible() {
-        return columns.stream().map(column -> tensors(column.version())).distinct().count() > 1;
+        List<IoSchema> schemas = columns.stream().map(Column::version)
+                .filter(version -> ModelPage.lack(version).isEmpty())
+                .sorted(Comparator.comparing(ModelVersion::createdAt)).map(ModelVersion::ioSchema).toList();
+        return schemas.size() > 1 && !new InterfaceChange(schemas.getFirst(), schemas.getLast()).breaks().isEmpty();
     }
 
     private Group group(String title, Function<ModelVersion, Map<String, String>> facts) {

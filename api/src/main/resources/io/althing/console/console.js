@@ -223,6 +223,8 @@ async function send() {
     await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);
   } else if (post.endsWith('/abort')) {
     await aborted(said);
+  } else if (post.endsWith('/stop')) {
+    await confirmed('The model is stopped.', mayStillServe(post.split('/')[3], undefined, target => said.regions.includes(target.region)));
   } else {
     finish();
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
@@ -284,14 +286,16 @@ async function rolledBack({version, regions, remaining}, model, chosen) {
 }
 
 // The rollout's page names neither agents nor regions outside the rollout that have yet to leave its version.
-async function aborted({model, version, scope}) {
-  const what = dialog.querySelector('#ask-what');
-  const request = sent;
-  const result = 'The rollout is aborted.';
+function aborted({model, version, scope}) {
+  const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
+  return confirmed('The rollout is aborted.', mayStillServe(model, version, target => scope.includes(target.region) || leaves(target)));
+}
+
+async function confirmed(result, asked) {
+  const [what, request] = [dialog.querySelector('#ask-what'), sent];
   what.textContent = `${result} Waiting for the regions to confirm.`;
   leaveOnlyClose();
-  const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
-  const doubts = await mayStillServe(model, version, target => scope.includes(target.region) || leaves(target));
+  const doubts = await asked;
   if (sent !== request) return;
   what.textContent = result;
   if (doubts) {
@@ -305,11 +309,11 @@ async function aborted({model, version, scope}) {
 
 // Names the regions of the awaited targets that do not confirm in time, silent agents, and the version's aliases; empty if there are none.
 async function mayStillServe(model, version, awaited) {
-  const pointing = aliases(model, version);
+  const [pointing, what] = version ? [aliases(model, version), version] : ['', model];
   const late = await unconfirmed(model, awaited);
   const serving = late
-    ? (late.length ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${version}. The overview tells more. ` : '') + await silentAgents(version)
-    : `The regions' confirmations could not be read, so users may still get ${version}. Look at the model's page. `;
+    ? (late.length ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${what}. The overview tells more. ` : '') + await silentAgents(what)
+    : `The regions' confirmations could not be read, so users may still get ${what}. Look at the model's page. `;
   return serving + await pointing;
 }
 

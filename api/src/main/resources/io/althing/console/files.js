@@ -149,7 +149,7 @@ export async function onnx(model) {
       constants.add(await file.text(constant[8]?.[0]));
       for (const each of constant[13] ?? []) {
         const pair = await file.fields(each);
-        if (await file.text(pair[1]?.[0]) === 'location') weights.add(await file.text(pair[2]?.[0]));
+        if (await file.text(pair[1]?.[0]) === 'location') weights.add((await file.text(pair[2]?.[0]))?.replace(/^(\.\/+)+/, ''));
       }
     }
     const classes = await tables(file, graph);

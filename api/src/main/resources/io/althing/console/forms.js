@@ -110,7 +110,7 @@ function typedSchema() {
 }
 
 function written({inputs, outputs}) {
-  const list = tensors => tensors.map(({name, datatype, shape}) => `\n  ${JSON.stringify({name, datatype, shape})}`).join(',');
+  const list = tensors => tensors.map(({name, datatype, shape, optional, fill}) => `\n  ${JSON.stringify({name, datatype, shape, optional, fill})}`).join(',');
   return `{"inputs": [${list(inputs)}],\n"outputs": [${list(outputs)}]}`;
 }
 
@@ -170,7 +170,7 @@ async function newVersion() {
       if (text !== offered || !field('ioSchema')) form.elements.ioSchema.value = offered = text;
       note.className = registered && !same ? 'doubtful' : 'note';
       note.textContent = `Read from ${file.name}.` + (!registered ? '' : same ? ` They are those of ${served}, which is served.`
-        : ` They differ from those of ${served}, so this version cannot be rolled out where ${served} is served.`);
+        : ` They differ from those of ${served}, so this version cannot be rolled out where ${served} is served, unless it only adds outputs or optional inputs.`);
     } catch (why) {
       fault.textContent = why.message;
     }

@@ -320,4 +320,14 @@ class RollbackDialogTest {
         assertThat(browser.text()).contains("no leader is known", "console of another region")
                 .doesNotContain("may still take effect");
     }
+
+    @Test
+    @Tag("long")
+    void a_stop_names_the_regions_that_have_not_confirmed_it() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Stop serving");
+        browser.value(CONFIRM);
+        browser.await(ANSWERED);
+        assertThat(browser.value(FAULT).asText()).contains("Not confirmed yet by ap-south, eu-west",
+                "still get digits");
+    }
 }

@@ -133,6 +133,7 @@ class RolloutPageTest {
     void without_windows_a_person_may_say_why_pauses_end() {
         Town town = withPausesAndInEu(List.of());
         RolloutId rollout = town.rollout(Town.V2);
+        assertThat(promotions(town, rollout)).isEmpty();
         town.advance(rollout, Town.AP);
         assertThat(promotions(town, rollout)).containsExactly("End pauses [reason]");
     }

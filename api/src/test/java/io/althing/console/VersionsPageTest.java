@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Actor;
 import io.althing.registry.Blob;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.CatalogStoryTest;
 import io.althing.registry.Command;
+import io.althing.registry.IoSchema;
 import io.althing.registry.JournalRef;
+import io.althing.registry.ModelName;
 import io.althing.registry.Papers;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
@@ -16,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,5 +109,39 @@ class VersionsPageTest {
                     .doesNotContain("class=\"form\"");
             assertThat(page(form)).contains("class=\"form\"");
         }
+    }
+
+    @Test
+    void a_version_has_its_buttons_on_its_own_page() {
+        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+        Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 0);
+        region.as(Town.OPERATOR).post("/v1/models/digits/rollback", "{\"reason\": \"harm\"}");
+
+        assertThat(page("/console/models/digits/versions/v1")).contains(">Roll out<", ">Roll back<");
+        assertThat(page("/console/models/digits/versions/v2")).contains("/versions/v2/lift-quarantine");
+    }
+
+    @Test
+    void a_renamed_version_keeps_who_registered_it() {
+        region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V1, Town.V3));
+        region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V2, Town.V1));
+        assertThat(page("/console/models/digits/versions/v1")).contains("by adam");
+
+        region.propose(Town.OPERATOR,
+                new CatalogCommand.RenameModel(Town.DIGITS, new ModelName("figures"), Optional.empty()));
+        assertThat(page("/console/models/figures/versions/v1")).contains("by adam");
+    }
+
+    @Test
+    void a_version_without_files_or_signature_says_so_and_offers_no_rollout() {
+        CatalogCommand.AddVersion bare = CatalogStoryTest.elsewhere(Town.DIGITS);
+        region.propose(Town.ADMIN, bare);
+        region.propose(Town.ADMIN,
+                new CatalogCommand.AddVersion(Town.DIGITS, Optional.empty(), "", Town.version(Town.V3).artifacts(),
+                        IoSchema.EMPTY, bare.lineage(), bare.metrics(), bare.origin(), List.of()));
+
+        assertThat(page("/console/models/digits/compare?a=3&b=4"))
+                .contains("by adam", "without files", "without signature")
+                .doesNotContain(">Roll out<", "not in enough regions");
     }
 }
