@@ -100,6 +100,7 @@ public final class MlflowResource implements Resource {
         json.put("POST " + VERSIONS + "transition-stage", Versions::transition);
         json.put("POST " + VERSIONS + "set-tag", Versions::setTag);
         json.put("DELETE " + VERSIONS + "delete-tag", Versions::deleteTag);
+        json.put("POST althing/backdate", Models::backdate);
         json.put("POST webhooks", hooks::create);
         json.put("GET webhooks", Hooks::list);
         json.put("GET webhooks/ID", Hooks::get);

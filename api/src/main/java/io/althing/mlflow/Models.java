@@ -10,6 +10,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.TagText;
 import io.althing.store.Receipt;
 import io.vertx.core.Future;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -73,6 +74,15 @@ final class Models {
     static Future<Json> deleteTag(Exchange exchange) {
         return edit(exchange, Optional.empty(), List.of(), List.of(exchange.fields().required("key")))
                 .map(Message.EMPTY);
+    }
+
+    /** For {@code althing import}. */
+    static Future<Json> backdate(Exchange exchange) {
+        Fields fields = exchange.fields();
+        return exchange.change(view -> new CatalogCommand.Backdate(named(exchange, view),
+                fields.text("version").map(any -> view.version(fields).version()),
+                Instant.ofEpochMilli(fields.number(Ranking.CREATED)),
+                Instant.ofEpochMilli(fields.number(Ranking.UPDATED)))).map(Message.EMPTY);
     }
 
     static Future<Json> latest(Exchange exchange) {

@@ -7,6 +7,7 @@ import io.althing.audit.json.MalformedException;
 import io.althing.catalog.Prompts;
 import io.althing.http.Call;
 import io.althing.http.ProblemException;
+import io.althing.http.Problems;
 import io.althing.registry.Blob;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
@@ -18,6 +19,7 @@ import io.althing.registry.Origin;
 import io.althing.registry.Sha256;
 import io.althing.registry.TagText;
 import io.althing.registry.VersionDetails;
+import io.althing.registry.VersionId;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -40,6 +42,9 @@ final class Registrations {
 
     /** A version's tag with its inputs and outputs, in place of the signature. */
     private static final String SCHEMA = "althing.io-schema";
+    /** Fields by which {@code althing import} keeps a version's number and source. */
+    private static final String NUMBER = "althing_number";
+    private static final String FILES = "althing_files";
     private static final int REMEMBERED = 10_000;
 
     private final ArtifactStore artifacts;
@@ -63,6 +68,9 @@ final class Registrations {
 
     Future<Json> create(Exchange exchange) {
         Call call = exchange.call();
+        if (exchange.fields().text(NUMBER).or(() -> exchange.fields().text(FILES)).isPresent()) {
+            call.requireAdmin();
+        }
         Sha256 request = Sha256.of(call.actor().id() + call.actor().people() + call.header("Idempotency-Key")
                 + call.queries() + Blob.of(call.bytes()).digest());
         return exchange.untilCurrent(() -> exchange.read(view -> plan(exchange, view, request)).compose(plan -> {
@@ -85,7 +93,7 @@ final class Registrations {
     }
 
     private static Plan plan(Exchange exchange, View view, Sha256 request) {
-        String address = exchange.fields().required("source");
+        String address = exchange.fields().text(FILES).orElse(exchange.fields().required("source"));
         ModelName model = Models.named(exchange, view);
         Source source = Source.of(view, exchange.origin(), address);
         Optional<VersionDetails> earlier = VersionDetails.requested(view.state(), model, request);
@@ -141,10 +149,15 @@ final class Registrations {
         IoSchema schema = tags.stream().filter(tag -> tag.key().equals(SCHEMA)).findFirst()
                 .map(tag -> schema(exchange.call(), tag.value()))
                 .or(() -> original.map(ModelVersion::ioSchema)).orElse(file.schema());
-        return new CatalogCommand.AddVersion(plan.model(), Optional.empty(), fields.text("description").orElse(""),
+        return new CatalogCommand.AddVersion(plan.model(),
+                fields.text(NUMBER).map(number -> Problems.parse(NUMBER, number, VersionId::new)),
+                fields.text("description").orElse(""),
                 plan.source().files(), schema, lineage,
                 original.map(ModelVersion::metrics).orElseGet(TreeMap::new),
-                new Origin(fields.text("source"), plan.source().location(), fields.text("run_link"),
+                new Origin(fields.text("source"),
+                        plan.source().location()
+                                .or(() -> fields.text(FILES).filter(elsewhere -> plan.source().files().isEmpty())),
+                        fields.text("run_link"),
                         fields.text("model_id"), Optional.of(request)),
                 tags);
     }

@@ -218,6 +218,8 @@ public final class Words {
             case Event.WebhookChanged e ->
                 Optional.of("webhook " + e.name() + (e.active() ? " sends to " + e.host() : " is disabled"));
             case Event.WebhookDeleted e -> Optional.of("webhook " + e.name() + " deleted");
+            case Event.Backdated e -> Optional.of(e.model() + e.version().map(version -> " " + version).orElse("")
+                    + " was created in another registry at " + e.createdAt());
             case Event.FileStored e -> Optional.of("file " + e.path() + " uploaded");
             case Event.FilesDeleted e ->
                 Optional.of((e.files() == 1 ? "a file" : e.files() + " files") + " deleted at " + e.path());

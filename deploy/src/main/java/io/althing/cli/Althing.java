@@ -3,6 +3,7 @@ package io.althing.cli;
 import io.althing.cli.audit.AuditCommand;
 import io.althing.cli.canary.CanaryCommands;
 import io.althing.cli.logs.LogsCommand;
+import io.althing.cli.mlflow.MoveCommands;
 import io.althing.cli.options.ProgramErrors;
 import io.althing.client.ExitCode;
 import io.althing.client.TerminalWriter;
@@ -49,7 +50,7 @@ public final class Althing {
     private static final String DETAILED = "--detailed-exit-codes";
 
     private static final List<Class<?>> OWN = List.of(StatusCommand.class, ModelCommands.class, VersionCommands.class,
-            ArtifactCommands.class, AliasCommands.class,
+            ArtifactCommands.class, AliasCommands.class, MoveCommands.Import.class, MoveCommands.Export.class,
             RolloutCommands.class, FreezeCommand.class, UnfreezeCommand.class, RollbackCommand.class,
             VoteCommands.class, PolicyCommands.class,
             RegionCommands.class, CanaryCommands.class,

@@ -3,6 +3,7 @@ package io.althing.registry;
 import io.althing.registry.CommandRule.By;
 import io.althing.registry.CommandRule.Effect;
 import io.althing.registry.CommandScope.OnModel;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -95,6 +96,11 @@ public sealed interface CatalogCommand extends Command.OfCatalog {
             implements
                 CatalogCommand,
                 OnModel {}
+
+    /** Gives an imported model, or one of its versions, the times that it had in another registry. */
+    @CommandRule(by = By.ADMIN, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
+    record Backdate(ModelName model, Optional<VersionId> version, Instant createdAt,
+            Instant updatedAt) implements CatalogCommand, OnModel {}
 
     /** Names bytes that the proposing node holds. A file of that path is replaced. */
     @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)

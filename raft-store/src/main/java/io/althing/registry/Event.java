@@ -304,6 +304,9 @@ public sealed interface Event {
 
     record VersionDeleted(ModelName model, VersionId version, String reason) implements Event {}
 
+    record Backdated(ModelName model, Optional<VersionId> version, Instant createdAt,
+            Instant updatedAt) implements Event {}
+
     record FileStored(String path, Sha256 digest, long size, String by) implements Event {}
 
     /** @param files how many; a folder that had {@link StoredFile#AT_ONCE} may have more */

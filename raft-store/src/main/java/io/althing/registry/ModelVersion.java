@@ -51,4 +51,9 @@ public record ModelVersion(ModelName model, VersionId version, String descriptio
         return new ModelVersion(model, version, description, artifacts, ioSchema, lineage, metrics, verifiedIn, ready,
                 Optional.of(why), createdAt, index);
     }
+
+    public ModelVersion dated(Instant created) {
+        return new ModelVersion(model, version, description, artifacts, ioSchema, lineage, metrics, verifiedIn, ready,
+                quarantine, created, revision);
+    }
 }

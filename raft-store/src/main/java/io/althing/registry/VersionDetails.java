@@ -86,4 +86,9 @@ public record VersionDetails(ModelName model, VersionId version, long number, De
         return new VersionDetails(model, version, number, stage, tags, known, run, Optional.of(by), createdAt,
                 updatedAt, edited);
     }
+
+    public VersionDetails dated(Instant created, Instant updated) {
+        return new VersionDetails(model, version, number, stage, tags, origin, run, registeredBy, created, updated,
+                edited);
+    }
 }

@@ -13,6 +13,7 @@ import io.althing.registry.TagText;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.GovernedAlias;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,7 @@ final class CatalogStory {
         town.does(OPERATOR, new CatalogCommand.EditVersion(model, one, Optional.of("first"),
                 List.of(new TagText("checked", "yes")), List.of("template")));
         town.does(OPERATOR, new CatalogCommand.DeclareStage(model, one, DeclaredStage.STAGING, true));
+        town.does(Town.ADMIN, new CatalogCommand.Backdate(model, Optional.of(one), Instant.EPOCH, Instant.EPOCH));
         town.does(OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V2, new VersionId("2")));
         town.does(OPERATOR, new CatalogCommand.DeleteVersion(Town.DIGITS, Town.V3, "wrong data"));
         town.does(OPERATOR, new CatalogCommand.RenameModel(model, new ModelName("churn"), Optional.empty()));

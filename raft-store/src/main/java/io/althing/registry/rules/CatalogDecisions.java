@@ -14,7 +14,9 @@ import io.althing.registry.Table;
 import io.althing.registry.TagText;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionId;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -48,6 +50,7 @@ final class CatalogDecisions {
                 withVersion(context, c.model(), c.version(), version -> Removals.delete(context, c));
             case CatalogCommand.PutWebhook c -> Subscriptions.put(context, c);
             case CatalogCommand.DeleteWebhook c -> Subscriptions.delete(context, c);
+            case CatalogCommand.Backdate c -> withModel(context, c.model(), model -> backdate(context, c));
             case CatalogCommand.PutFile c -> FileDecisions.put(context, c);
             case CatalogCommand.DeleteFiles c -> FileDecisions.delete(context, c);
         };
@@ -212,6 +215,16 @@ final class CatalogDecisions {
                         || all.values().stream().mapToLong(String::length).sum() > TAG_TEXT)
                 .map(all -> DecisionContext.invalid("tags", all.size() + " tags",
                         "a version has at most " + MOST_TAGS + " tags, with " + TAG_TEXT + " characters in all")));
+    }
+
+    /** The other registry's clock may be ahead. */
+    private static Outcome backdate(DecisionContext context, CatalogCommand.Backdate command) {
+        Instant now = context.at().time();
+        Outcome accepted = DecisionContext.accept(new Event.Backdated(command.model(), command.version(),
+                Collections.min(List.of(command.createdAt(), now)),
+                Collections.min(List.of(command.updatedAt(), now))));
+        return command.version().map(version -> withVersion(context, command.model(), version, details -> accepted))
+                .orElse(accepted);
     }
 
     private static Outcome declare(DecisionContext context, CatalogCommand.DeclareStage command) {

@@ -11,6 +11,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Origin;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.Tag;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionId;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** What events change of models' and versions' details, and of their indexes. */
@@ -106,6 +108,23 @@ final class CatalogEvolution {
         if (!Removals.hadRollout(draft, model)) {
             draft.delete(Table.MODEL_DETAILS, model.value());
         }
+    }
+
+    /** Searches rely on a model's times to enclose the creation of its versions. */
+    static void backdated(Draft draft, Event.Backdated event) {
+        ModelName model = event.model();
+        var times = new TreeSet<>(List.of(event.createdAt(), event.updatedAt()));
+        event.version().map(version -> Table.key(model, version)).ifPresentOrElse(key -> {
+            draft.update(Table.VERSIONS, key, old -> old.dated(event.createdAt()));
+            draft.update(Table.VERSION_DETAILS, key, old -> old.dated(event.createdAt(), event.updatedAt()));
+            draft.get(Table.MODELS, model.value()).map(Model::createdAt).ifPresent(times::add);
+            draft.get(Table.MODEL_DETAILS, model.value()).map(ModelDetails::updatedAt).ifPresent(times::add);
+        }, () -> TableScan.of(draft, Table.VERSION_DETAILS, model + "/").map(VersionDetails::createdAt)
+                .forEach(times::add));
+        draft.update(Table.MODELS, model.value(),
+                old -> new Model(model, old.description(), old.owner(), times.first(), old.revision()));
+        draft.update(Table.MODEL_DETAILS, model.value(),
+                old -> new ModelDetails(model, old.title(), old.lastNumber(), times.last(), old.edited()));
     }
 
     static void originRecorded(Draft draft, Event.OriginRecorded event) {

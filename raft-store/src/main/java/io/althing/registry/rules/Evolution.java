@@ -77,6 +77,7 @@ final class Evolution {
             case Event.WebhookChanged e -> {
             }
             case Event.WebhookDeleted e -> Subscriptions.deleted(draft, e.id());
+            case Event.Backdated e -> CatalogEvolution.backdated(draft, e);
             case Event.FileStored e -> FileDecisions.stored(draft, e, at);
             case Event.FilesDeleted e -> FileDecisions.deleted(draft, e);
             case Event.TagSet e -> draft.put(Table.TAGS, Table.key(e.model(), e.key()),

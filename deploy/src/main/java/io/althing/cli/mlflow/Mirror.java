@@ -1,0 +1,281 @@
+package io.althing.cli.mlflow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.registry.ModelName;
+import io.althing.registry.rules.GovernedAlias;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Brings one registry's models to another. The destination is the only record of progress. Nothing is deleted but what an earlier pass of this
+ * mirror saw at the source. One thread.
+ */
+final class Mirror {
+    private static final String MODELS = "registered-models/";
+    private static final String VERSIONS = "model-versions/";
+    private static final List<String> TIMES = List.of("creation_timestamp", "last_updated_timestamp");
+    private static final List<String> OWN_TAGS = List.of(Registered.FROM, Registered.CREATED);
+
+    private final VersionCopy copy;
+    private final String source;
+    private final String destination;
+    private final boolean dryRun;
+    private final Map<String, Registered> seen = new TreeMap<>();
+    private final Set<String> unfinished = new HashSet<>();
+    private final List<String> problems = new ArrayList<>();
+    private int models;
+    private int versions;
+    private int withFiles;
+    private int changes;
+
+    /**
+     * What a pass added, or would add.
+     *
+     * @param changes of descriptions, tags, stages and aliases, and deletions
+     */
+    record Result(int models, int versions, int withFiles, int changes, List<String> problems) {
+        boolean nothing() {
+            return models + versions + changes == 0;
+        }
+    }
+
+    /** Source and destination are the registries' names in the tag {@link Registered#FROM}. */
+    Mirror(VersionCopy copy, String source, String destination, boolean dryRun) {
+        this.copy = copy;
+        this.source = source;
+        this.destination = destination;
+        this.dryRun = dryRun;
+    }
+
+    Result pass() {
+        models = 0;
+        versions = 0;
+        withFiles = 0;
+        changes = 0;
+        problems.clear();
+        SortedSet<String> names = Registered.names(copy.from());
+        names.addAll(seen.keySet());
+        for (String name : names) {
+            attempt(name, () -> Registered.read(copy.from(), name).ifPresentOrElse(now -> model(name, now),
+                    () -> vanished(name)));
+        }
+        return new Result(models, versions, withFiles, changes, List.copyOf(problems));
+    }
+
+    /** A refusal is noted, and the pass goes on. */
+    private boolean attempt(String subject, Runnable work) {
+        try {
+            work.run();
+            return true;
+        } catch (UserError e) {
+            if (e.exitCode() != ExitCode.REFUSED) {
+                throw e;
+            }
+            problems.add(subject + ": " + e.text());
+            return false;
+        }
+    }
+
+    /** A source that has lost its data looks the same, so a person decides. */
+    private void vanished(String name) {
+        if (seen.remove(name) != null) {
+            problems.add(name + ": deleted or renamed at the source; to delete the copy: althing model delete "
+                    + ModelName.of(name));
+        }
+    }
+
+    private void model(String name, Registered now) {
+        Registered before = seen.getOrDefault(name, Registered.NONE);
+        if (now.equals(before) && !unfinished.contains(name)) {
+            return;
+        }
+        int known = problems.size();
+        int done = models + versions + changes;
+        Registered there = Registered.read(copy.to(), name).orElseGet(() -> created(now.model()));
+        if (!there.isFrom(source) && !now.isFrom(destination)) {
+            throw new UserError(ExitCode.REFUSED,
+                    "the destination has another model of this name. Rename one, or to join them give that one the tag "
+                            + Registered.FROM + "=" + source);
+        }
+        attempt(name, () -> describe(MODELS, before.model(), now.model(), there.model()));
+        Set<Long> copied = versions(name, before, now, there);
+        aliases(name, before, now, there, copied);
+        before.versions().forEach((number, version) -> attempt(name + " " + number, () -> {
+            // a page of MLflow's search leaves a version out if another is deleted meanwhile
+            if (!now.versions().containsKey(number) && there.versions().containsKey(number)
+                    && Registered.same(version, there.versions().get(number))
+                    && copy.from().find(VERSIONS + "get?name=" + Server.encoded(name) + "&version=" + number)
+                            .isEmpty()) {
+                change("DELETE", VERSIONS + "delete", key(version));
+            }
+        }));
+        if (there.isFrom(source) && (models + versions + changes > done
+                || !now.model().path(TIMES.getFirst()).equals(there.model().path(TIMES.getFirst())))) {
+            backdate(now.model());
+        }
+        seen.put(name, now);
+        unfinished.remove(name);
+        if (problems.size() > known) {
+            unfinished.add(name);
+        }
+    }
+
+    private Registered created(JsonNode model) {
+        ObjectNode request = described(model);
+        request.withArray("tags").addObject().put("key", Registered.FROM).put("value", source);
+        if (!dryRun) {
+            copy.to().write("POST", MODELS + "create", request);
+        }
+        models++;
+        return new Registered(request, Collections.emptySortedMap());
+    }
+
+    /** Gives the numbers under which the destination has the source's versions. */
+    private Set<Long> versions(String name, Registered before, Registered now, Registered there) {
+        long missing = now.versions().keySet().stream().filter(number -> !there.versions().containsKey(number)).count();
+        if (missing > 0 && !unfinished.contains(name)) {
+            copy.progress().accept(name + ": " + missing + " of " + now.versions().size() + " versions to copy");
+        }
+        Set<Long> copied = new HashSet<>();
+        for (Map.Entry<Long, JsonNode> each : now.versions().entrySet()) {
+            long number = each.getKey();
+            boolean whole = attempt(name + " " + number, () -> {
+                JsonNode version = each.getValue();
+                JsonNode present = Optional.ofNullable(there.versions().get(number))
+                        .orElseGet(() -> created(version, now, there));
+                if (!Registered.same(version, present)) {
+                    throw new UserError(ExitCode.REFUSED, "the destination has another version under this number");
+                }
+                copied.add(number);
+                update(before.versions().getOrDefault(number, JsonNodes.object()), version, present);
+            });
+            if (!whole && !copy.importing() && !copied.contains(number) && there.versions().tailMap(number).isEmpty()) {
+                problems.add(name + ": later versions wait, since the destination cannot go back to number " + number);
+                break;
+            }
+        }
+        return copied;
+    }
+
+    private JsonNode created(JsonNode version, Registered now, Registered there) {
+        if (!copy.importing() && !there.versions().tailMap(version.path("version").asLong()).isEmpty()) {
+            throw new UserError(ExitCode.REFUSED, "the destination has higher numbers, and cannot give this one");
+        }
+        JsonNode created = version;
+        if (!dryRun) {
+            // an export that was broken off in a gap has left such a version
+            there.versions().entrySet().stream()
+                    .filter(other -> !copy.importing() && !now.versions().containsKey(other.getKey())
+                            && Registered.isExportOf(other.getValue(), version))
+                    .forEach(other -> change("DELETE", VERSIONS + "delete", key(other.getValue())));
+            ObjectNode request = described(version);
+            Stream.of("run_id", "run_link").filter(field -> !version.path(field).asText("").isEmpty())
+                    .forEach(field -> request.set(field, version.get(field)));
+            Map.Entry<JsonNode, Boolean> made = copy.create(version, request);
+            created = made.getKey();
+            withFiles += made.getValue() ? 1 : 0;
+        }
+        if (++versions % 100 == 0 && !dryRun) {
+            copy.progress().accept(versions + " versions copied");
+        }
+        return created;
+    }
+
+    private void update(JsonNode before, JsonNode version, JsonNode present) {
+        int done = changes;
+        describe(VERSIONS, before, version, present);
+        if (differs("current_stage", version, present)) {
+            change("POST", VERSIONS + "transition-stage",
+                    key(version).put("stage", version.path("current_stage").asText()));
+        }
+        if (!Registered.isExportOf(version, present)
+                && (changes > done || differs(TIMES.getFirst(), version, present))) {
+            backdate(version);
+        }
+    }
+
+    private static boolean differs(String field, JsonNode one, JsonNode other) {
+        return !one.path(field).asText("").equals(other.path(field).asText(""));
+    }
+
+    private void describe(String noun, JsonNode before, JsonNode now, JsonNode there) {
+        if (differs("description", now, there)) {
+            change("PATCH", noun + "update", key(now).put("description", now.path("description").asText("")));
+        }
+        follow(tags(before), tags(now), tags(there),
+                (tag, value) -> change("POST", noun + "set-tag", key(now).put("key", tag).put("value", value)),
+                tag -> change("DELETE", noun + "delete-tag", key(now).put("key", tag)));
+    }
+
+    /** A copy starts no rollout, so it leaves a governed alias alone. */
+    private void aliases(String name, Registered before, Registered now, Registered there, Set<Long> copied) {
+        Predicate<String> free = alias -> !copy.importing()
+                || Stream.of(now, there).noneMatch(side -> alias.equals(tags(side.model()).get(GovernedAlias.TAG)));
+        follow(before.aliases(), now.aliases(), there.aliases(), (alias, version) -> attempt(name + "@" + alias, () -> {
+            if (!free.test(alias) || !copied.contains(Long.valueOf(version))) {
+                throw new UserError(ExitCode.REFUSED,
+                        free.test(alias)
+                                ? "its version " + version + " was not copied"
+                                : "it is governed; roll version " + version + " out to move it");
+            }
+            change("POST", MODELS + "alias", key(now.model()).put("alias", alias).put("version", version));
+        }), alias -> attempt(name + "@" + alias,
+                () -> change("DELETE", MODELS + "alias", key(now.model()).put("alias", alias))));
+    }
+
+    private static void follow(Map<String, String> before, Map<String, String> now, Map<String, String> there,
+            BiConsumer<String, String> set, Consumer<String> delete) {
+        now.entrySet().stream().filter(each -> !each.getValue().equals(there.get(each.getKey())))
+                .forEach(each -> set.accept(each.getKey(), each.getValue()));
+        before.keySet().stream().filter(key -> !now.containsKey(key) && there.containsKey(key)).forEach(delete);
+    }
+
+    private void change(String method, String path, ObjectNode request) {
+        if (!dryRun) {
+            copy.to().write(method, path, request);
+        }
+        changes++;
+    }
+
+    private void backdate(JsonNode item) {
+        if (copy.importing() && !dryRun) {
+            ObjectNode request = key(item);
+            TIMES.forEach(time -> request.put(time, item.path(time).asLong()));
+            copy.to().write("POST", "althing/backdate", request);
+        }
+    }
+
+    /** The fields that name a model or version. */
+    static ObjectNode key(JsonNode item) {
+        ObjectNode key = JsonNodes.object().put("name", item.path("name").asText());
+        return item.has("version") ? key.put("version", item.path("version").asText()) : key;
+    }
+
+    private static ObjectNode described(JsonNode item) {
+        ObjectNode request = JsonNodes.object().put("name", item.path("name").asText()).put("description",
+                item.path("description").asText(""));
+        tags(item).forEach((key, value) -> request.withArray("tags").addObject().put("key", key).put("value", value));
+        return request;
+    }
+
+    private static Map<String, String> tags(JsonNode item) {
+        Map<String, String> tags = Registered.tags(item);
+        OWN_TAGS.forEach(tags::remove);
+        return tags;
+    }
+}

@@ -1,0 +1,74 @@
+package io.althing.cli.mlflow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.catalog.Prompts;
+import io.althing.client.JsonNodes;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A model or prompt as a server shows it, with its versions by number. */
+record Registered(JsonNode model, SortedMap<Long, JsonNode> versions) {
+    static final Registered NONE = new Registered(JsonNodes.object(), Collections.emptySortedMap());
+    /** A copied model's tag that names the registry it is from. */
+    static final String FROM = "althing.copied-from";
+    /** An exported version's tag with its original time, which MLflow's server does not take. */
+    static final String CREATED = "althing.created";
+
+    private static final String PROMPTS = "tag.`" + Prompts.MARK + "` = 'true'";
+
+    static SortedSet<String> names(Server server) {
+        return Stream.of("", PROMPTS).flatMap(filter -> server.search("registered-models", filter, "name ASC").stream())
+                .map(model -> model.path("name").asText()).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    static Optional<Registered> read(Server server, String name) {
+        return server.find("registered-models/get?name=" + Server.encoded(name))
+                .map(answer -> answer.path("registered_model")).map(model -> {
+                    // the filter has no way to escape quotes
+                    String pattern = name.replaceAll("['\"\\\\]", "_");
+                    String filter = (pattern.equals(name) ? "name = '" : "name LIKE '") + pattern + "'"
+                            + (Prompts.marked(tags(model)) ? " AND " + PROMPTS : "");
+                    var versions = new TreeMap<Long, JsonNode>();
+                    server.search("model-versions", filter, "version_number DESC").stream()
+                            .filter(version -> version.path("name").equals(model.path("name")))
+                            .forEach(version -> versions.put(version.path("version").asLong(), version));
+                    return new Registered(model, versions);
+                });
+    }
+
+    static Map<String, String> tags(JsonNode item) {
+        return pairs(item.path("tags"), "key", "value");
+    }
+
+    Map<String, String> aliases() {
+        return pairs(model.path("aliases"), "alias", "version");
+    }
+
+    private static Map<String, String> pairs(JsonNode list, String key, String value) {
+        var pairs = new TreeMap<String, String>();
+        list.forEach(pair -> pairs.put(pair.path(key).asText(), pair.path(value).asText("")));
+        return pairs;
+    }
+
+    boolean isFrom(String registry) {
+        return registry.equals(tags(model).get(FROM));
+    }
+
+    static boolean isExportOf(JsonNode copy, JsonNode original) {
+        return original.path("creation_timestamp").asText().equals(tags(copy).get(CREATED));
+    }
+
+    /** Whether one version is a copy of the other. */
+    static boolean same(JsonNode one, JsonNode other) {
+        return isExportOf(one, other) || isExportOf(other, one) || (one.path("source").equals(other.path("source"))
+                && Objects.equals(tags(one).get(Prompts.TEXT), tags(other).get(Prompts.TEXT)));
+    }
+}

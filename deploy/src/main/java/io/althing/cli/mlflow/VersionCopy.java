@@ -1,0 +1,154 @@
+package io.althing.cli.mlflow;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.catalog.Prompts;
+import io.althing.client.ExitCode;
+import io.althing.client.UserError;
+import io.althing.registry.ModelName;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Creates a version at another server under the same number, with its files if its server's artifact proxy has them. */
+record VersionCopy(Server from, Server to, boolean importing, Consumer<String> progress) {
+    private static final int LONGEST_GAP = 1000;
+    private static final int MOST_FILES = 400;
+    private static final long LARGE = 16 << 20;
+    private static final Pattern RUN = Pattern.compile("runs:/+([^/]+)(.*)");
+
+    /**
+     * @param request the version's fields for {@code model-versions/create}, without a source
+     * @return the new version, and whether it has the files
+     */
+    Map.Entry<JsonNode, Boolean> create(JsonNode version, ObjectNode request) {
+        String name = version.path("name").asText();
+        long number = version.path("version").asLong();
+        String location = Prompts.marked(Registered.tags(version))
+                ? version.path("source").asText()
+                : location(name, number);
+        String folder = "althing-copies/" + ModelName.of(name) + "/" + number + "-"
+                + version.path("creation_timestamp").asLong();
+        Optional<String> copied = proxied(location).flatMap(path -> copy(path, folder));
+        String files = copied.map(to::address).orElse(location);
+        if (!importing) {
+            request.withArray("tags").addObject().put("key", Registered.CREATED).put("value",
+                    version.path("creation_timestamp").asText());
+            return Map.entry(numbered(request.put("source", files), number), copied.isPresent());
+        }
+        JsonNode created = post(request.put("source", version.path("source").asText()).put("althing_files", files)
+                .put("althing_number", number));
+        copied.ifPresent(path -> to.delete(folder));
+        return Map.entry(created, copied.isPresent());
+    }
+
+    private JsonNode post(ObjectNode request) {
+        return to.write("POST", "model-versions/create", request).path("model_version");
+    }
+
+    /** MLflow's server chooses numbers itself, so a gap is made by versions that are deleted again. */
+    private JsonNode numbered(ObjectNode request, long number) {
+        while (true) {
+            JsonNode created = post(request);
+            long given = created.path("version").asLong();
+            if (given == number) {
+                return created;
+            }
+            to.write("DELETE", "model-versions/delete", Mirror.key(created));
+            if (given > number || number - given > LONGEST_GAP) {
+                throw new UserError(ExitCode.REFUSED,
+                        to.base() + " has reached number " + given + ", and cannot give this one");
+            }
+        }
+    }
+
+    private String location(String name, long number) {
+        String location = from
+                .find("model-versions/get-download-uri?name=" + Server.encoded(name) + "&version=" + number)
+                .orElseThrow(() -> new UserError(ExitCode.REFUSED, "it was deleted meanwhile")).path("artifact_uri")
+                .asText();
+        Matcher run = RUN.matcher(location);
+        return importing && run.matches()
+                ? from.find("runs/get?run_id=" + Server.encoded(run.group(1)))
+                        .map(found -> found.at("/run/info/artifact_uri").asText() + run.group(2))
+                        .filter(resolved -> proxied(resolved).filter(path -> !from.files(path).isEmpty()).isPresent())
+                        .orElse(location)
+                : location;
+    }
+
+    /** The path at the server's own artifact proxy. No other address is followed: whoever registers a version chooses it. */
+    private Optional<String> proxied(String location) {
+        String own = from.base() + Server.FILES + "/";
+        return (location.startsWith(own)
+                ? Optional.of(URLDecoder.decode(
+                        location.substring(own.length()).replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
+                        StandardCharsets.UTF_8))
+                : Optional.of(location).filter(text -> importing && text.matches("mlflow-artifacts:(//)?/[^/].*"))
+                        .map(text -> text.replaceFirst("[^/]*/+", "")))
+                .map(path -> path.replaceFirst("/+$", ""));
+    }
+
+    /** Gives the copy's path; empty if the server has no files there any more. */
+    private Optional<String> copy(String path, String folder) {
+        var files = new TreeMap<String, Long>();
+        list(path, "", files);
+        try {
+            Path temporary = Files.createTempFile("althing-", ".part");
+            try {
+                if (files.isEmpty()) {
+                    return single(path, folder, temporary);
+                }
+                for (Map.Entry<String, Long> file : files.entrySet()) {
+                    if (file.getValue() >= LARGE) {
+                        progress.accept("copying " + path + file.getKey() + ", " + (file.getValue() >> 20) + " MiB");
+                    }
+                    if (!from.download(path + file.getKey(), temporary) || Files.size(temporary) < file.getValue()) {
+                        throw new UserError(ExitCode.REFUSED, path + file.getKey() + " did not arrive whole");
+                    }
+                    to.upload(folder + file.getKey(), temporary);
+                }
+                return Optional.of(folder);
+            } finally {
+                Files.delete(temporary);
+            }
+        } catch (IOException e) {
+            throw new UserError(ExitCode.REFUSED, "the temporary directory cannot hold a file: " + e.getMessage(), e);
+        }
+    }
+
+    /** The proxy lists nothing for a file and for a missing folder alike; only the parent's list tells them apart. */
+    private Optional<String> single(String path, String folder, Path temporary) throws IOException {
+        int slash = path.lastIndexOf('/');
+        String name = path.substring(slash + 1);
+        if (from.files(path.substring(0, Math.max(0, slash))).valueStream()
+                .noneMatch(file -> file.path("path").asText().equals(name) && !file.path("is_dir").asBoolean())
+                || !from.download(path, temporary)) {
+            return Optional.empty();
+        }
+        to.upload(folder + "/" + name, temporary);
+        return Optional.of(folder + "/" + name);
+    }
+
+    private void list(String root, String within, Map<String, Long> sizes) {
+        for (JsonNode file : from.files(root + within)) {
+            String name = file.path("path").asText();
+            if (name.matches("(?s)\\.{0,2}|.*/.*") || within.length() > 1024 || sizes.size() >= MOST_FILES) {
+                throw new UserError(ExitCode.REFUSED,
+                        root + " has more than " + MOST_FILES + " files, or a path that cannot be stored");
+            }
+            if (file.path("is_dir").asBoolean()) {
+                list(root, within + "/" + name, sizes);
+            } else {
+                sizes.put(within + "/" + name, file.path("file_size").asLong());
+            }
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package io.althing.cli.mlflow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.Commands;
+import io.althing.client.JsonNodes;
+import io.althing.client.Tokens;
+import io.althing.client.UserError;
+import io.althing.local.Await;
+import io.althing.node.EmbeddedNodes;
+import io.althing.registry.ModelName;
+import io.althing.web.FreePorts;
+import io.althing.web.Http;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two clusters of one node; one stands for MLflow's server. */
+class MirrorTest {
+    private static final String NAME = "Bob's churn";
+
+    private final Path home;
+    private final EmbeddedNodes nodes;
+    private final Server stock;
+    private final Server ours;
+
+    MirrorTest(@TempDir Path home) throws Exception {
+        this.home = home;
+        this.nodes = new EmbeddedNodes(home);
+        this.stock = started("stock");
+        this.ours = started("ours");
+    }
+
+    @AfterEach
+    void close() {
+        nodes.close();
+    }
+
+    private Server started(String name) throws IOException, InterruptedException {
+        int port = FreePorts.consecutive(2);
+        Path town = home.resolve(name);
+        assertThat(Commands.run("cluster", "init", town.toString(), "--cluster-id", name, "--seed",
+                "us-1.us@127.0.0.1:" + port)).isZero();
+        Path config = town.resolve("machines/us-1/node.json");
+        JsonNode json = JsonNodes.mapper().readTree(Files.readString(config).replace("0.0.0.0", "127.0.0.1"));
+        ((ObjectNode) json.get("api")).put("plaintext", true);
+        Files.writeString(config, json.toPrettyString());
+        nodes.start(name + "/machines/us-1");
+        Optional<String> bearer = Tokens.read(town.resolve("tokens.json")).of("admin").map(token -> "Bearer " + token);
+        var server = new Server("http://127.0.0.1:" + (port + 1), Http.client(), () -> bearer);
+        Await.fixed().until("the node", Duration.ofMinutes(2), () -> {
+            try {
+                return Registered.names(server).isEmpty();
+            } catch (UserError notYet) {
+                return false;
+            }
+        });
+        return server;
+    }
+
+    private static void write(Server server, String method, String path, String... fields) {
+        ObjectNode body = JsonNodes.object().put("name", NAME);
+        for (int i = 0; i < fields.length; i += 2) {
+            body.put(fields[i], fields[i + 1]);
+        }
+        server.write(method, path, body);
+    }
+
+    private Mirror importing(boolean dryRun) {
+        return new Mirror(new VersionCopy(stock, ours, true, line -> {}), "stock", "ours", dryRun);
+    }
+
+    private Mirror.Result export() {
+        return new Mirror(new VersionCopy(ours, stock, false, line -> {}), "ours", "stock", false).pass();
+    }
+
+    private static Registered at(Server server) {
+        return Registered.read(server, NAME).orElseThrow();
+    }
+
+    @Test
+    void a_registry_is_imported_once_followed_and_exported_back_with_its_gaps() throws IOException {
+        Path file = Files.writeString(home.resolve("weights"), "weights");
+        stock.upload("run/a b/weights", file);
+        write(stock, "POST", "registered-models/create");
+        Stream.of(stock.address("run"), "s3://2", "s3://3")
+                .forEach(source -> write(stock, "POST", "model-versions/create", "source", source));
+        write(stock, "DELETE", "model-versions/delete", "version", "2");
+        write(stock, "POST", "model-versions/transition-stage", "version", "1", "stage", "Production");
+        write(stock, "POST", "registered-models/alias", "version", "3", "alias", "next");
+
+        assertThat(importing(true).pass().versions()).isEqualTo(2);
+        assertThat(Registered.names(ours)).isEmpty();
+        Mirror following = importing(false);
+        assertThat(following.pass()).isEqualTo(new Mirror.Result(1, 2, 1, 2, List.of()));
+        assertThat(at(ours).versions()).isEqualTo(at(stock).versions());
+        assertThat(
+                ours.download("althing-versions/" + ModelName.of(NAME) + "/1/a b/weights", Files.writeString(file, "")))
+                .isTrue();
+        assertThat(file).hasContent("weights");
+        assertThat(importing(false).pass().nothing()).isTrue();
+
+        Stream.of("s3://4", "s3://5").forEach(source -> write(ours, "POST", "model-versions/create", "source", source));
+        write(ours, "DELETE", "model-versions/delete", "version", "4");
+        write(stock, "DELETE", "model-versions/delete", "version", "3");
+        assertThat(following.pass().problems()).isEmpty();
+        assertThat(at(ours).versions()).containsOnlyKeys(1L, 5L);
+
+        assertThat(export().problems()).isEmpty();
+        assertThat(at(stock).versions()).containsOnlyKeys(1L, 5L);
+        assertThat(export().nothing()).isTrue();
+
+        write(ours, "POST", "model-versions/create", "source", "s3://ours");
+        write(stock, "POST", "model-versions/create", "source", "s3://theirs");
+        write(stock, "POST", "registered-models/alias", "version", "6", "alias", "next");
+        assertThat(following.pass().problems())
+                .anyMatch(problem -> problem.contains("another version under this number"));
+        assertThat(at(ours).aliases()).isEmpty();
+    }
+}
