@@ -177,12 +177,10 @@ public final class ApiClient {
         return all.stream().sorted(Comparator.comparing(place -> !place.equals(first))).toList();
     }
 
-    /** The value of the header {@code Authorization}, if this client has a token. */
     public Optional<String> authorization() {
         return token.map(ApiClient::bearer);
     }
 
-    /** The regions this client asks, in order. */
     public List<Place> places() {
         return places;
     }

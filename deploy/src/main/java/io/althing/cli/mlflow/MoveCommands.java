@@ -53,7 +53,7 @@ public final class MoveCommands {
     public static final class Export {
         @Command(description = {"Copy models, prompts and files to an MLflow server, with their numbers.", CREDENTIALS})
         int mlflow(@Mixin ClusterOptions cluster,
-                @Option(names = "--to", required = true, paramLabel = "URL", description = "the server, as its clients reach it") String to,
+                @Option(names = "--to", required = true, paramLabel = "URL", description = "the server, such as http://mlflow:5000") String to,
                 @Option(names = "--dry-run", description = DRY_RUN) boolean dryRun) {
             Server stock = stock(to);
             return print(cluster,

@@ -132,7 +132,9 @@ record Server(String base, HttpClient http, Supplier<Optional<String>> authoriza
     private JsonNode accepted(HttpResponse<byte[]> answer) {
         JsonNode json = parsed(answer);
         int status = answer.statusCode();
-        if (status == 200 && json.isObject()) {
+        // MLflow's server answers an upload without a body
+        if (status == 200
+                && (json.isObject() || (answer.body().length == 0 && answer.request().method().equals("PUT")))) {
             return json;
         }
         throw new UserError(status > 501 ? ExitCode.UNREACHABLE : ExitCode.REFUSED,

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.catalog.Prompts;
 import io.althing.client.ExitCode;
+import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.ModelName;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
 
 /** Creates a version at another server under the same number, with its files if its server's artifact proxy has them. */
 record VersionCopy(Server from, Server to, boolean importing, Consumer<String> progress) {
+    private static final String EXPERIMENT = "althing-export";
     private static final int LONGEST_GAP = 1000;
     private static final int MOST_FILES = 400;
     private static final long LARGE = 16 << 20;
@@ -35,19 +37,46 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
         String location = Prompts.marked(Registered.tags(version))
                 ? version.path("source").asText()
                 : location(name, number);
+        if (!importing) {
+            return exported(version, request, location);
+        }
         String folder = "althing-copies/" + ModelName.of(name) + "/" + number + "-"
                 + version.path("creation_timestamp").asLong();
         Optional<String> copied = proxied(location).flatMap(path -> copy(path, folder));
-        String files = copied.map(to::address).orElse(location);
-        if (!importing) {
-            request.withArray("tags").addObject().put("key", Registered.CREATED).put("value",
-                    version.path("creation_timestamp").asText());
-            return Map.entry(numbered(request.put("source", files), number), copied.isPresent());
-        }
-        JsonNode created = post(request.put("source", version.path("source").asText()).put("althing_files", files)
+        JsonNode created = post(request.put("source", version.path("source").asText())
+                .put("althing_files", copied.map(to::address).orElse(location))
                 .put("althing_number", number));
         copied.ifPresent(path -> to.delete(folder));
         return Map.entry(created, copied.isPresent());
+    }
+
+    /** MLflow's server takes files as a source only within a run or a logged model. The latter leaves the version its own run. */
+    private Map.Entry<JsonNode, Boolean> exported(JsonNode version, ObjectNode request, String location) {
+        request.put("source", location).withArray("tags").addObject().put("key", Registered.CREATED).put("value",
+                version.path("creation_timestamp").asText());
+        if (location.startsWith("models:/m-")) {
+            request.put("model_id", location.substring("models:/".length()));
+        }
+        Optional<String> files = proxied(location);
+        if (files.isPresent()) {
+            JsonNode logged = to.write("POST", "logged-models", JsonNodes.object().put("experiment_id", experiment()))
+                    .at("/model/info");
+            String id = logged.path("model_id").asText();
+            String copied = copy(files.get(), logged.path("artifact_uri").asText().replaceFirst("[^/]*/+", ""))
+                    .orElseThrow(() -> new UserError(ExitCode.REFUSED, "its files are gone"));
+            to.write("PATCH", "logged-models/" + id,
+                    JsonNodes.object().put("model_id", id).put("status", "LOGGED_MODEL_READY"));
+            request.put("source", "mlflow-artifacts:/" + copied).put("model_id", id);
+        }
+        return Map.entry(numbered(request, version.path("version").asLong()), files.isPresent());
+    }
+
+    private String experiment() {
+        return to.find("experiments/get-by-name?experiment_name=" + EXPERIMENT).map(found -> found.path("experiment"))
+                .orElseGet(() -> to.write("POST", "experiments/create",
+                        JsonNodes.object().put("name", EXPERIMENT).put("artifact_location",
+                                "mlflow-artifacts:/" + EXPERIMENT)))
+                .path("experiment_id").asText();
     }
 
     private JsonNode post(ObjectNode request) {
