@@ -42,7 +42,8 @@ public final class ArtifactReplicator implements AutoCloseable {
     private static final int AT_ONCE = 256;
     /** Changes after which a region may need a version that it had forgotten. */
     private static final Set<Table<?>> NEEDS = Set.of(Table.ROLLOUTS, Table.TARGETS, Table.POLICY_STATE);
-    private static final Set<Table<?>> MENTIONED = Set.of(Table.VERSIONS, Table.ALIASES, Table.FILES);
+    private static final Set<Table<?>> MENTIONED = Set.of(Table.VERSIONS, Table.ALIASES, Table.FILES,
+            Table.VERSIONS_BY_STAGE);
     /** So many versions and files are tried until they come. Further ones get one try at each look through everything. */
     private static final int PERSISTING = 2000;
     /** Looking through all versions takes at most one part in so many of the time. */

@@ -21,7 +21,8 @@ sealed interface Mention {
     static Stream<Mention> in(byte[] entry, Region region) {
         String text = new String(entry, StandardCharsets.ISO_8859_1);
         boolean worthParsing = (text.contains("version-registered") && text.contains("\"artifacts\":[{"))
-                || Stream.of("artifacts-forgotten", "alias-moved", "-renamed", "file-stored").anyMatch(text::contains);
+                || Stream.of("artifacts-forgotten", "alias-moved", "stage-declared", "-renamed", "file-stored")
+                        .anyMatch(text::contains);
         return worthParsing && CanonicalJson.parse(entry) instanceof Json.JObject object
                 && object.fields().get("events") instanceof Json.JArray events
                         ? events.items().stream().flatMap(event -> of(event, region))
@@ -30,7 +31,7 @@ sealed interface Mention {
 
     private static Stream<Mention> of(Json event, Region region) {
         return switch (text(event, "type")) {
-            case "version-registered", "alias-moved" -> version(event, "version");
+            case "version-registered", "alias-moved", "stage-declared" -> version(event, "version");
             // a node reports a loss for its whole region; until another one that has the files corrects that, nothing guards its copy
             case "artifacts-forgotten" ->
                 text(event, "region").equals(region.value()) ? version(event, "version") : Stream.empty();

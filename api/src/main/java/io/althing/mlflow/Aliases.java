@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Operations on aliases. The last write wins, as clients name no revision. */
 final class Aliases {
     /** A version that is not ready after so long is not just being copied. */
-    private static final Duration COPYING = Duration.ofMinutes(2);
+    static final Duration COPYING = Duration.ofMinutes(2);
 
     private final ApiContext api;
 
@@ -52,7 +52,7 @@ final class Aliases {
             var move = new Command.MoveAlias(version.model(), alias, version.version());
             requireRole(exchange, move);
             if (GovernedAlias.of(view.state(), version.model()).equals(Optional.of(alias))) {
-                return rollOut(exchange, view.state(), version);
+                return rollOut(exchange, view.state(), version, alias);
             }
             long revision = view.state().get(Table.ALIASES, Table.key(version.model(), alias)).map(Alias::revision)
                     .orElse(0L);
@@ -61,7 +61,7 @@ final class Aliases {
     }
 
     /** The request has no reason, since any reason overrides a quarantine. */
-    private Step rollOut(Exchange exchange, RegistryState state, ModelVersion version) {
+    private Step rollOut(Exchange exchange, RegistryState state, ModelVersion version, AliasName alias) {
         if (underWay(state, version)) {
             return Step.NONE;
         }
@@ -78,10 +78,12 @@ final class Aliases {
         }
         var request = new Command.RequestRollout(new RolloutId(api.ids().get()), version.model(), version.version(),
                 List.of(), "");
-        return () -> exchange.write(request).<Void>mapEmpty()
+        // the tag makes the alias catch up, if it stayed for a region that has since been put on hold
+        var again = new Command.SetTag(version.model(), GovernedAlias.TAG, alias.value());
+        return () -> exchange.write(request)
                 .recover(failure -> failure instanceof ProblemException refused
                         && "already-serving".equals(refused.problem().more().get("rule"))
-                                ? Future.succeededFuture()
+                                ? exchange.write(again)
                                 : Future.failedFuture(failure));
     }
 

@@ -78,6 +78,7 @@ final class Registrations {
                     .map(version -> new Result(version.number(), Versions.show(view, version)))
                     .orElseThrow(
                             () -> Refusals.notFound("The version was registered, and deleted or renamed meanwhile."));
+            plan.source().original().ifPresent(this::requireHeld);
             return isRetry(call, request, plan)
                     ? exchange.read(result)
                     : modelFile(call, plan.source())
@@ -100,6 +101,18 @@ final class Registrations {
         return new Plan(model, source, earlier, earlier.isPresent() && earlier.equals(view.newest(model)),
                 earlier.filter(version -> view.row(version).artifacts().equals(source.files())
                         && version.origin().location().equals(source.location())).isPresent());
+    }
+
+    /** A copy without bytes would be the newest version, for which retention gives up a whole one. */
+    private void requireHeld(ModelVersion original) {
+        if (!original.artifacts().isEmpty() && original.verifiedIn().isEmpty()) {
+            String why = "No region has confirmed that it holds the files of " + original.model() + " "
+                    + original.version() + ".";
+            throw original.createdAt().plus(Aliases.COPYING).isAfter(clock.instant())
+                    ? Refusals.later(why)
+                    : Refusals.invalid(why
+                            + " If retention has deleted them, give it an alias and store them again with althing artifact put.");
+        }
     }
 
     private boolean isRetry(Call call, Sha256 request, Plan plan) {

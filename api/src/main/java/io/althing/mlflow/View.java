@@ -3,6 +3,7 @@ package io.althing.mlflow;
 import io.althing.audit.json.Json;
 import io.althing.http.Problem;
 import io.althing.registry.Alias;
+import io.althing.registry.Artifact;
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Model;
@@ -109,7 +110,15 @@ final class View {
     String location(VersionDetails version) {
         return version.origin().location().or(version.origin()::source)
                 .filter(elsewhere -> row(version).artifacts().isEmpty())
-                .orElseGet(() -> origin + FILES + StoredFile.folderOf(version.model(), version.version()));
+                .orElseGet(() -> origin + FILES + StoredFile.folderOf(version.model(), version.version())
+                        + soleFile(version));
+    }
+
+    /** A source that is a file is downloaded as one. */
+    private String soleFile(VersionDetails version) {
+        List<Artifact> files = row(version).artifacts();
+        String name = "/" + files.getFirst().name();
+        return files.size() == 1 && version.origin().source().orElse("").endsWith(name) ? name : "";
     }
 
     String source(VersionDetails version) {

@@ -125,6 +125,8 @@ class RegistrationsTest {
                 "{'name': 'digits', 'key': 'althing.governed-alias', 'value': 'champion'}");
         String champion = "{'name': 'digits', 'alias': 'champion', 'version': '1'}";
         assertThat(olga.refused("POST", "registered-models/alias", champion)).startsWith("503");
+        assertThat(olga.refused("POST", "model-versions/create", "{'name': 'digits', 'source': 'models:/digits/1'}"))
+                .contains("No region");
         Town.REGIONS.forEach(each -> region.propose(Town.node(each),
                 new Command.ConfirmArtifacts(version.model(), version.version(), each)));
         olga.ok("POST", "registered-models/alias", champion);
@@ -174,5 +176,13 @@ class RegistrationsTest {
         olga.ok("POST", "registered-models/rename", "{'name': 'digits', 'new_name': 'numbers'}");
 
         assertThat(olga.send("GET", "../../../console/models/numbers", "").body()).contains("from a notebook");
+    }
+
+    @Test
+    void a_source_that_is_one_file_is_downloaded_as_that_file() throws IOException {
+        upload(Town.OPERATOR, "model.pkl", "bytes");
+
+        assertThat(location(olga.version("digits", region.base() + View.FILES + FOLDER + "model.pkl", "")))
+                .endsWith("/digits/1/model.pkl");
     }
 }

@@ -55,7 +55,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<VersionRef> VERSIONS_BY_RUN = audited("version-by-run", VersionRef.class);
     /** The last version of each model and {@link Origin#request}. */
     public static final Table<VersionRef> VERSIONS_BY_REQUEST = audited("version-by-request", VersionRef.class);
-    /** Names that deleted or renamed versions had, if their model had a rollout by then. */
+    /** Names and numbers that deleted or renamed versions had, if their model had a rollout by then. */
     public static final Table<VersionRef> FORMER_VERSIONS = audited("former-version", VersionRef.class);
     public static final Table<StoredFile> FILES = audited("file", StoredFile.class);
     public static final Table<StoredFile.LoggedModel> LOGGED_MODELS = audited("logged-model",

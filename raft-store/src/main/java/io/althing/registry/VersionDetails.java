@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * What the catalog adds to a {@link ModelVersion}; agents do not get it. Each version has it from {@link FeatureLevel#CATALOG} on.
  *
- * @param number orders the model's versions, and names the version to MLflow's clients: its name if that is a {@linkplain VersionId#number number}
+ * @param number orders the model's versions, and names the version to MLflow's clients: its first name if that is a {@linkplain VersionId#number number}
  *        that no other version has, else one more than the highest before
  * @param run that of its lineage
  * @param registeredBy known if {@link CatalogCommand.AddVersion} registered it
@@ -67,8 +67,8 @@ public record VersionDetails(ModelName model, VersionId version, long number, De
         return Math.max(of.revision(), edited);
     }
 
-    public VersionDetails named(ModelName newModel, VersionId newVersion, long newNumber, Applied at) {
-        return new VersionDetails(newModel, newVersion, newNumber, stage, tags, origin, run, registeredBy, createdAt,
+    public VersionDetails named(ModelName newModel, VersionId newVersion, Applied at) {
+        return new VersionDetails(newModel, newVersion, number, stage, tags, origin, run, registeredBy, createdAt,
                 at.time(), at.index());
     }
 

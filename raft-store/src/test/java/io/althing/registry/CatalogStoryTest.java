@@ -204,4 +204,14 @@ public class CatalogStoryTest {
                         .detail())
                 .contains("althing unfreeze");
     }
+
+    @Test
+    void a_number_outlasts_a_rename_and_never_names_other_files() {
+        town.does(OPERATOR, new CatalogCommand.RenameVersion(DIGITS, V3, new VersionId("4")));
+        assertThat(VersionDetails.numbered(town.state(), DIGITS, 3).orElseThrow().version().value()).isEqualTo("4");
+        town.does(OPERATOR, new CatalogCommand.DeleteVersion(DIGITS, new VersionId("4"), ""));
+
+        assertThat(town.refused(OPERATOR, Town.version(new VersionId("3"))).detail()).contains("was deleted");
+        assertThat(added(DIGITS).value()).isEqualTo("5");
+    }
 }

@@ -46,4 +46,11 @@ class StoppedFilesStoryTest {
         town.passes(86_400_000);
         assertThat(deleted()).isEmpty();
     }
+
+    @Test
+    void it_keeps_what_clients_of_mlflow_load_by_its_stage() {
+        town.does(Town.OPERATOR, new CatalogCommand.DeclareStage(Town.DIGITS, V2, DeclaredStage.PRODUCTION, false));
+        stop();
+        assertThat(deleted()).isEmpty();
+    }
 }

@@ -180,11 +180,13 @@ final class CatalogDecisions {
         return DecisionContext.accept(events);
     }
 
-    /** A name that is too long to count as a number may be taken. */
+    /** A renamed version may have taken the name. */
     private static VersionId next(RegistryState state, ModelName model) {
         long last = state.get(Table.MODEL_DETAILS, model.value()).map(ModelDetails::lastNumber).orElse(0L);
         return Stream.iterate(last + 1, number -> number + 1).map(number -> new VersionId(number.toString()))
-                .filter(version -> state.get(Table.VERSIONS, Table.key(model, version)).isEmpty()).findFirst()
+                .filter(version -> state.get(Table.VERSIONS, Table.key(model, version)).isEmpty()
+                        && state.get(Table.FORMER_VERSIONS, Table.key(model, version)).isEmpty())
+                .findFirst()
                 .orElseThrow();
     }
 

@@ -93,7 +93,7 @@ final class CatalogEvolution {
                 new Tag(to, tag.key(), tag.value(), at.index())));
         aliases.forEach(alias -> draft.put(Table.ALIASES, Table.key(to, alias.name()),
                 new Alias(to, alias.name(), alias.version(), at.index())));
-        versions.forEach(old -> copy(draft, old, old.named(to, old.version(), old.number(), at), at));
+        versions.forEach(old -> copy(draft, old, old.named(to, old.version(), at), at));
         deleted(draft, event.model());
     }
 
@@ -166,10 +166,9 @@ final class CatalogEvolution {
 
     static void renamed(Draft draft, Event.VersionRenamed event, Applied at) {
         draft.get(Table.VERSION_DETAILS, Table.key(event.model(), event.version())).ifPresent(old -> {
-            long number = freeNumber(draft, event.model(), event.to()).orElse(old.number());
-            copy(draft, old, old.named(event.model(), event.to(), number, at), at);
+            copy(draft, old, old.named(event.model(), event.to(), at), at);
             remove(draft, old);
-            touch(draft, event.model(), number, at.time());
+            touch(draft, event.model(), 0, at.time());
         });
     }
 
@@ -204,6 +203,7 @@ final class CatalogEvolution {
                 .ifPresent(key -> draft.delete(Table.VERSIONS_BY_REQUEST, key));
         if (Removals.hadRollout(draft, details.model())) {
             draft.put(Table.FORMER_VERSIONS, ref.key(), ref);
+            draft.put(Table.FORMER_VERSIONS, Table.key(details.model(), details.number()), ref);
         }
     }
 

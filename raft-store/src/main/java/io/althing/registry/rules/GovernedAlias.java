@@ -40,8 +40,9 @@ public final class GovernedAlias {
 
     /** Why the caller cannot give the tag this value, or delete it. */
     static Optional<Outcome> unfitTag(DecisionContext context, ModelName model, Optional<String> value) {
-        if (value.filter(text -> !AliasName.is(text)).isPresent()) {
-            return Optional.of(DecisionContext.invalid(TAG, value.get(), "name one alias, such as champion"));
+        if (value.filter(text -> !AliasName.is(text) || text.matches("(?i)latest|v[0-9]+")).isPresent()) {
+            return Optional.of(DecisionContext.invalid(TAG, value.get(),
+                    "name one alias, such as champion; MLflow reserves latest and v1, v2, …"));
         }
         return of(context.state(), model)
                 .filter(alias -> !context.actor().has(Actor.Role.ADMIN) && !value.equals(Optional.of(alias.value())))

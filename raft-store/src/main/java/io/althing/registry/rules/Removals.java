@@ -34,7 +34,11 @@ public final class Removals {
         aliases(context.state(), command.model(), command.version())
                 .forEach(alias -> story.add(new Event.AliasDeleted(command.model(), alias)));
         story.add(new Event.VersionDeleted(command.model(), command.version(), command.reason()));
-        return refusal(context, command.model(), command.version(), "deleted").orElseGet(story::accepted);
+        return refusal(context, command.model(), command.version(), "deleted")
+                .or(() -> aliases(context.state(), command.model(), command.version()).stream()
+                        .flatMap(alias -> GovernedAlias.refusal(context.state(), command.model(), alias).stream())
+                        .findFirst())
+                .orElseGet(story::accepted);
     }
 
     static Outcome rename(DecisionContext context, CatalogCommand.RenameVersion command) {

@@ -1,6 +1,7 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Alias;
+import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
@@ -13,6 +14,7 @@ import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionId;
 import java.time.Duration;
 import java.time.Instant;
@@ -146,6 +148,11 @@ public final class Retention {
                 .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value())).map(Rollout::version)
                 .ifPresent(needed::add);
         state.all(Table.ALIASES, model + "/").stream().map(Alias::version).forEach(needed::add);
+        Stream.of(DeclaredStage.STAGING, DeclaredStage.PRODUCTION)
+                .flatMap(stage -> state
+                        .range(Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage), Optional.empty(), 1)
+                        .stream())
+                .forEach(row -> needed.add(row.value().version()));
         return needed;
     }
 }
