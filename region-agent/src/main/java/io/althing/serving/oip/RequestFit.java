@@ -3,6 +3,7 @@ package io.althing.serving.oip;
 import io.althing.serving.oip.RequestParts.Part;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -121,9 +122,9 @@ public final class RequestFit {
                         name -> Arrays.equals(body, at, Math.min(body.length, at + name.length), name, 0, name.length));
     }
 
-    /** Those of the version's first input that has rows and is in the request. */
+    /** Those of the version's first input that has rows and is in the request; required ones come first, since every version has them. */
     private long rows(RequestParts parts) {
-        return own.inputs().stream().filter(TensorSpec::rowsOpen)
+        return own.inputs().stream().filter(TensorSpec::rowsOpen).sorted(Comparator.comparing(TensorSpec::optional))
                 .flatMap(input -> parts.inputs().stream().filter(part -> part.name.equals(input.name())))
                 .filter(part -> part.shape.length > 0).mapToLong(part -> part.shape[0]).findFirst().orElse(1);
     }

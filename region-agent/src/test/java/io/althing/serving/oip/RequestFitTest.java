@@ -58,4 +58,13 @@ class RequestFitTest {
         assertThatThrownBy(() -> to(X, PLAN).apply(one, new TensorRoom(new BodyRoom(10), 1)))
                 .hasMessageContaining("send fewer rows");
     }
+
+    @Test
+    void wrong_rows_are_refused_also_by_a_version_whose_optional_input_comes_first() {
+        OipMessage asked = json(
+                "{'inputs':[{'name':'x','shape':[1],'data':[1]}, {'name':'plan','datatype':'BYTES','shape':[2,1],'data':['a','b']}]}");
+
+        assertThatThrownBy(() -> to(PLAN, X).apply(asked, TensorRoom.unlimited()))
+                .hasMessageContaining("number of rows (1)");
+    }
 }
