@@ -4,6 +4,7 @@ import io.althing.audit.json.Json;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.DeclaredStage;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.TagText;
 import io.althing.registry.VersionDetails;
 import io.althing.store.Receipt;
@@ -21,8 +22,13 @@ final class Versions {
     }
 
     static Future<Json> location(Exchange exchange) {
-        return exchange
-                .read(view -> Message.of("artifact_uri", Json.string(view.location(view.version(exchange.fields())))));
+        return exchange.read(view -> {
+            VersionDetails version = view.version(exchange.fields());
+            ModelVersion row = view.row(version);
+            return new Message().text("artifact_uri", view.location(version))
+                    .with("althing_unconfirmed", Json.bool(!row.artifacts().isEmpty() && row.verifiedIn().isEmpty()))
+                    .json();
+        });
     }
 
     static Future<Json> update(Exchange exchange) {

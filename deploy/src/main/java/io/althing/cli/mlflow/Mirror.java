@@ -9,6 +9,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.rules.GovernedAlias;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +30,18 @@ final class Mirror {
     private static final String MODELS = "registered-models/";
     private static final String VERSIONS = "model-versions/";
     private static final List<String> TIMES = List.of("creation_timestamp", "last_updated_timestamp");
-    private static final List<String> OWN_TAGS = List.of(Registered.FROM, Registered.CREATED);
+    /** Each try of a refused version copies its files again. */
+    private static final int PASSES_BETWEEN_TRIES = 60;
+    private static final List<String> OWN_TAGS = List.of(Registered.FROM, Registered.CREATED, Registered.PASSED);
 
     private final VersionCopy copy;
     private final String source;
     private final String destination;
     private final boolean dryRun;
     private final Map<String, Registered> seen = new TreeMap<>();
-    private final Set<String> unfinished = new HashSet<>();
+    /** The problems of each model, when it was last tried. */
+    private final Map<String, List<String>> unfinished = new HashMap<>();
+    private long passes;
     private final List<String> problems = new ArrayList<>();
     private int models;
     private int versions;
@@ -68,6 +73,7 @@ final class Mirror {
         withFiles = 0;
         changes = 0;
         problems.clear();
+        passes++;
         SortedSet<String> names = Registered.names(copy.from());
         names.addAll(seen.keySet());
         for (String name : names) {
@@ -77,7 +83,7 @@ final class Mirror {
         return new Result(models, versions, withFiles, changes, List.copyOf(problems));
     }
 
-    /** A refusal is noted, and the pass goes on. */
+    /** A refusal is noted, and the pass goes on. False if another try may succeed. */
     private boolean attempt(String subject, Runnable work) {
         try {
             work.run();
@@ -87,7 +93,7 @@ final class Mirror {
                 throw e;
             }
             problems.add(subject + ": " + e.text());
-            return false;
+            return e instanceof LeftOut;
         }
     }
 
@@ -101,8 +107,13 @@ final class Mirror {
 
     private void model(String name, Registered now) {
         Registered before = seen.getOrDefault(name, Registered.NONE);
-        if (now.equals(before) && !unfinished.contains(name)) {
+        if (now.equals(before) && (!unfinished.containsKey(name) || passes % PASSES_BETWEEN_TRIES != 0)) {
+            problems.addAll(unfinished.getOrDefault(name, List.of()));
             return;
+        }
+        if (seen.containsKey(name) && differs(TIMES.getFirst(), before.model(), now.model())) {
+            throw new LeftOut(
+                    "the source has another model of this name now; delete or rename the copy, and start the import again");
         }
         int known = problems.size();
         int done = models + versions + changes;
@@ -131,7 +142,7 @@ final class Mirror {
         seen.put(name, now);
         unfinished.remove(name);
         if (problems.size() > known) {
-            unfinished.add(name);
+            unfinished.put(name, List.copyOf(problems.subList(known, problems.size())));
         }
     }
 
@@ -148,13 +159,13 @@ final class Mirror {
     /** Gives the numbers under which the destination has the source's versions. */
     private Set<Long> versions(String name, Registered before, Registered now, Registered there) {
         long missing = now.versions().keySet().stream().filter(number -> !there.versions().containsKey(number)).count();
-        if (missing > 0 && !unfinished.contains(name)) {
+        if (missing > 0 && !unfinished.containsKey(name)) {
             copy.progress().accept(name + ": " + missing + " of " + now.versions().size() + " versions to copy");
         }
         Set<Long> copied = new HashSet<>();
         for (Map.Entry<Long, JsonNode> each : now.versions().entrySet()) {
             long number = each.getKey();
-            boolean whole = attempt(name + " " + number, () -> {
+            boolean settled = attempt(name + " " + number, () -> {
                 JsonNode version = each.getValue();
                 JsonNode present = Optional.ofNullable(there.versions().get(number))
                         .orElseGet(() -> created(version, now, there));
@@ -164,7 +175,7 @@ final class Mirror {
                 copied.add(number);
                 update(before.versions().getOrDefault(number, JsonNodes.object()), version, present);
             });
-            if (!whole && !copy.importing() && !copied.contains(number) && there.versions().tailMap(number).isEmpty()) {
+            if (!settled && !copy.importing() && !copied.contains(number) && !there.versions().containsKey(number)) {
                 problems.add(name + ": later versions wait, since the destination cannot go back to number " + number);
                 break;
             }
@@ -174,7 +185,7 @@ final class Mirror {
 
     private JsonNode created(JsonNode version, Registered now, Registered there) {
         if (!copy.importing() && !there.versions().tailMap(version.path("version").asLong()).isEmpty()) {
-            throw new UserError(ExitCode.REFUSED, "the destination has higher numbers, and cannot give this one");
+            throw VersionCopy.passed();
         }
         JsonNode created = version;
         if (!dryRun) {
@@ -198,7 +209,8 @@ final class Mirror {
 
     private void update(JsonNode before, JsonNode version, JsonNode present) {
         int done = changes;
-        describe(VERSIONS, before, version, present);
+        attempt(version.path("name").asText() + " " + version.path("version").asText(),
+                () -> describe(VERSIONS, before, version, present));
         if (differs("current_stage", version, present)) {
             change("POST", VERSIONS + "transition-stage",
                     key(version).put("stage", version.path("current_stage").asText()));

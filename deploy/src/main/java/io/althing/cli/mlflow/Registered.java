@@ -22,6 +22,10 @@ record Registered(JsonNode model, SortedMap<Long, JsonNode> versions) {
     /** An exported version's tag with its original time, which MLflow's server does not take. */
     static final String CREATED = "althing.created";
 
+    /** An exported model's tag with a number that MLflow's server has given away. Each try to learn it uses one up. */
+    static final String PASSED = "althing.passed-number";
+
+    private static final long CLOCKS_APART_MILLIS = 60_000;
     private static final String PROMPTS = "tag.`" + Prompts.MARK + "` = 'true'";
 
     static SortedSet<String> names(Server server) {
@@ -66,9 +70,12 @@ record Registered(JsonNode model, SortedMap<Long, JsonNode> versions) {
         return original.path("creation_timestamp").asText().equals(tags(copy).get(CREATED));
     }
 
-    /** Whether one version is a copy of the other. */
+    /** Whether the source's version and the destination's are copies of each other. An import is not older than its original. */
     static boolean same(JsonNode one, JsonNode other) {
         return isExportOf(one, other) || isExportOf(other, one) || (one.path("source").equals(other.path("source"))
+                && one.path("run_id").asText("").equals(other.path("run_id").asText(""))
+                && one.path("creation_timestamp").asLong() <= other.path("creation_timestamp").asLong()
+                        + CLOCKS_APART_MILLIS
                 && Objects.equals(tags(one).get(Prompts.TEXT), tags(other).get(Prompts.TEXT)));
     }
 }

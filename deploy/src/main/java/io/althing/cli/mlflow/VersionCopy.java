@@ -12,6 +12,8 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,6 +24,8 @@ import java.util.regex.Pattern;
 /** Creates a version at another server under the same number, with its files if its server's artifact proxy has them. */
 record VersionCopy(Server from, Server to, boolean importing, Consumer<String> progress) {
     private static final String EXPERIMENT = "althing-export";
+    /** Regions may still be fetching the files of a younger version. */
+    private static final Duration COPYING = Duration.ofMinutes(10);
     private static final int LONGEST_GAP = 1000;
     private static final int MOST_FILES = 400;
     private static final long LARGE = 16 << 20;
@@ -36,22 +40,30 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
         long number = version.path("version").asLong();
         String location = Prompts.marked(Registered.tags(version))
                 ? version.path("source").asText()
-                : location(name, number);
+                : location(name, number, Instant.ofEpochMilli(version.path("creation_timestamp").asLong()));
         if (!importing) {
             return exported(version, request, location);
         }
         String folder = "althing-copies/" + ModelName.of(name) + "/" + number + "-"
                 + version.path("creation_timestamp").asLong();
         Optional<String> copied = proxied(location).flatMap(path -> copy(path, folder));
-        JsonNode created = post(request.put("source", version.path("source").asText())
-                .put("althing_files", copied.map(to::address).orElse(location))
-                .put("althing_number", number));
-        copied.ifPresent(path -> to.delete(folder));
-        return Map.entry(created, copied.isPresent());
+        try {
+            return Map.entry(post(request.put("source", version.path("source").asText())
+                    .put("althing_files", copied.map(to::address).orElse(location))
+                    .put("althing_number", number)), copied.isPresent());
+        } finally {
+            copied.ifPresent(path -> to.delete(folder));
+        }
     }
 
     /** MLflow's server takes files as a source only within a run or a logged model. The latter leaves the version its own run. */
     private Map.Entry<JsonNode, Boolean> exported(JsonNode version, ObjectNode request, String location) {
+        if (to.find("registered-models/get?name=" + Server.encoded(version.path("name").asText()))
+                .map(model -> Registered.tags(model.path("registered_model")).get(Registered.PASSED))
+                .filter(last -> last.matches("[0-9]{1,18}"))
+                .filter(last -> Long.parseLong(last) >= version.path("version").asLong()).isPresent()) {
+            throw passed();
+        }
         request.put("source", location).withArray("tags").addObject().put("key", Registered.CREATED).put("value",
                 version.path("creation_timestamp").asText());
         if (location.startsWith("models:/m-")) {
@@ -69,6 +81,11 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
             request.put("source", "mlflow-artifacts:/" + copied).put("model_id", id);
         }
         return Map.entry(numbered(request, version.path("version").asLong()), files.isPresent());
+    }
+
+    static LeftOut passed() {
+        return new LeftOut(
+                "the destination has passed this number; to export the version, copy it to a new one with copy_model_version");
     }
 
     private String experiment() {
@@ -92,22 +109,32 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
                 return created;
             }
             to.write("DELETE", "model-versions/delete", Mirror.key(created));
-            if (given > number || number - given > LONGEST_GAP) {
+            if (given > number) {
+                to.write("POST", "registered-models/set-tag",
+                        JsonNodes.object().put("name", request.path("name").asText()).put("key", Registered.PASSED)
+                                .put("value", Long.toString(given)));
+                throw passed();
+            }
+            if (number - given > LONGEST_GAP) {
                 throw new UserError(ExitCode.REFUSED,
                         to.base() + " has reached number " + given + ", and cannot give this one");
             }
         }
     }
 
-    private String location(String name, long number) {
-        String location = from
+    private String location(String name, long number, Instant created) {
+        JsonNode found = from
                 .find("model-versions/get-download-uri?name=" + Server.encoded(name) + "&version=" + number)
-                .orElseThrow(() -> new UserError(ExitCode.REFUSED, "it was deleted meanwhile")).path("artifact_uri")
-                .asText();
+                .orElseThrow(() -> new UserError(ExitCode.REFUSED, "it was deleted meanwhile"));
+        if (!importing && found.path("althing_unconfirmed").asBoolean()
+                && created.plus(COPYING).isBefore(Instant.now())) {
+            throw new LeftOut("no region keeps its files");
+        }
+        String location = found.path("artifact_uri").asText();
         Matcher run = RUN.matcher(location);
         return importing && run.matches()
                 ? from.find("runs/get?run_id=" + Server.encoded(run.group(1)))
-                        .map(found -> found.at("/run/info/artifact_uri").asText() + run.group(2))
+                        .map(known -> known.at("/run/info/artifact_uri").asText() + run.group(2))
                         .filter(resolved -> proxied(resolved).filter(path -> !from.files(path).isEmpty()).isPresent())
                         .orElse(location)
                 : location;

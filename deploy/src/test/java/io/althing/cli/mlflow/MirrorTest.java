@@ -125,5 +125,17 @@ class MirrorTest {
         assertThat(following.pass().problems())
                 .anyMatch(problem -> problem.contains("another version under this number"));
         assertThat(at(ours).aliases()).isEmpty();
+
+        write(stock, "POST", "model-versions/create", "source", "s3://gone");
+        write(stock, "DELETE", "model-versions/delete", "version", "7");
+        Stream.of("s3://7", "s3://8", "s3://9")
+                .forEach(source -> write(ours, "POST", "model-versions/create", "source", source));
+        assertThat(export().problems()).filteredOn(problem -> problem.contains("has passed this number")).hasSize(2);
+        assertThat(at(stock).versions()).containsOnlyKeys(1L, 5L, 6L, 9L);
+
+        write(stock, "DELETE", "registered-models/delete");
+        write(stock, "POST", "registered-models/create");
+        assertThat(following.pass().problems()).anyMatch(problem -> problem.contains("another model of this name now"));
+        assertThat(at(ours).versions()).containsKeys(1L, 5L);
     }
 }
