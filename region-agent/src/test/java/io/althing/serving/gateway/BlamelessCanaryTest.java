@@ -336,11 +336,14 @@ class BlamelessCanaryTest {
     private void letHang(VersionId version) throws Exception {
         bed.models().mood(version, Mood.HANGS);
         int threads = bed.settings().limits().threadsPerVersion();
+        List<CompletableFuture<HttpResponse<String>>> answers = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
-            var unused = bed.inferAsync(TESTER, version.equals(V2) ? "yes" : "no");
+            answers.add(bed.inferAsync(TESTER, version.equals(V2) ? "yes" : "no"));
         }
-        for (VersionId each : List.of(version, V1)) {
-            await(() -> bed.models().asked.getOrDefault(each, new AtomicInteger()).get() >= threads);
+        await(() -> bed.models().asked.getOrDefault(version, new AtomicInteger()).get() >= threads);
+        if (version.equals(V2)) {
+            // if the clock jumped during its fallbacks, the stable version would hang too
+            await(() -> answers.stream().allMatch(CompletableFuture::isDone));
         }
         bed.skip(bed.settings().patience().deadline().multipliedBy(2));
     }
