@@ -12,6 +12,8 @@
 
   <properties>
     <althing.test.jvm>${althing.test.hot}</althing.test.jvm>
+    <!-- the longest tests start early, so that none runs alone at the end -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
   </properties>
 
   <dependencies>

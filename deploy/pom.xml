@@ -10,6 +10,11 @@
   <name>Althing :: deploy</name>
   <description>The processes, the command line, the demo</description>
 
+  <properties>
+    <!-- the longest tests start early, so that none runs alone at the end -->
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.althing</groupId>
