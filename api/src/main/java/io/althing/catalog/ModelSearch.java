@@ -5,6 +5,7 @@ import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,12 +39,10 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
     public Found<ModelEntry> page(RegistryState state, Optional<String> after, int size) {
         var selection = new Selection<Model>(order, after, size);
         boolean asStored = order.by() == Order.By.NAME && !order.descending();
-        for (Model model : Selection.rows(state, Table.MODELS, "", selection.after().filter(last -> asStored))) {
-            selection.offer(position(model), () -> Optional.of(model).filter(row -> matches(state, row)));
-            if (asStored && selection.full()) {
-                break;
-            }
-        }
+        TableScan.rows(state, Table.MODELS, "", selection.after().filter(last -> asStored))
+                .map(RegistryState.Row::value).takeWhile(model -> !(asStored && selection.full()))
+                .forEach(model -> selection.offer(position(model),
+                        () -> Optional.of(model).filter(row -> matches(state, row))));
         Found<Model> found = selection.page();
         return new Found<>(found.items().stream().map(model -> ModelEntry.of(state, model)).toList(), found.next());
     }

@@ -1,19 +1,14 @@
 package io.althing.catalog;
 
-import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Keeps the first page of what it is offered, and no more. A position is text that sorts as the order wants, and that no two items share. */
 final class Selection<T> {
-    private static final int BATCH = 256;
-
     private final Order order;
     private final Optional<String> after;
     private final int size;
@@ -67,14 +62,5 @@ final class Selection<T> {
     /** Sorts as times do. */
     static String position(Instant time) {
         return Table.ordinal(Math.max(0, time.getEpochSecond())) + (1_000_000_000 + time.getNano());
-    }
-
-    /** The rows under the prefix, read in batches as they are consumed. */
-    static <R> Iterable<R> rows(RegistryState state, Table<R> table, String prefix, Optional<String> after) {
-        return () -> Stream.iterate(state.range(table, prefix, after, BATCH), batch -> !batch.isEmpty(),
-                batch -> batch.size() < BATCH
-                        ? List.of()
-                        : state.range(table, prefix, Optional.of(batch.getLast().key()), BATCH))
-                .flatMap(List::stream).map(RegistryState.Row::value).iterator();
     }
 }

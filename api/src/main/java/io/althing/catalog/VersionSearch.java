@@ -9,6 +9,7 @@ import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
 import java.math.BigDecimal;
@@ -78,26 +79,23 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
         String ofModel = model.map(one -> one + "/").orElse("");
         Consumer<VersionRef> named = ref -> state.get(Table.VERSIONS, ref.key()).ifPresent(each);
         if (madeOf.run().isPresent() && FeatureLevel.agreed(state) >= FeatureLevel.CATALOG) {
-            Selection.rows(state, Table.VERSIONS_BY_RUN, VersionDetails.ofRun(madeOf.run().get()) + ofModel,
-                    Optional.empty()).forEach(named);
+            TableScan.of(state, Table.VERSIONS_BY_RUN, VersionDetails.ofRun(madeOf.run().get()) + ofModel)
+                    .forEach(named);
         } else if (!stages.isEmpty() && INDEXED.containsAll(stages)) {
-            for (ServingTarget target : Selection.rows(state, Table.TARGETS, ofModel, Optional.empty())) {
+            for (ServingTarget target : state.all(Table.TARGETS, ofModel)) {
                 target.stable().ifPresent(stable -> named.accept(new VersionRef(target.model(), stable)));
                 target.canary().ifPresent(canary -> named.accept(new VersionRef(target.model(), canary.version())));
             }
             if (stages.contains(Stage.STAGED)) {
                 model.ifPresentOrElse(one -> declared(state, one, named),
-                        () -> Selection.rows(state, Table.MODELS, "", Optional.empty())
+                        () -> TableScan.of(state, Table.MODELS, "")
                                 .forEach(row -> declared(state, row.name(), named)));
             }
         } else if (model.isPresent()) {
-            Selection.rows(state, Table.VERSIONS, ofModel, Optional.empty()).forEach(each);
+            TableScan.of(state, Table.VERSIONS, ofModel).forEach(each);
         } else {
-            for (Model row : Selection.rows(state, Table.MODELS, "", Optional.empty())) {
-                if (mayContribute(state, row, selection)) {
-                    Selection.rows(state, Table.VERSIONS, row.name() + "/", Optional.empty()).forEach(each);
-                }
-            }
+            TableScan.of(state, Table.MODELS, "").filter(row -> mayContribute(state, row, selection))
+                    .forEach(row -> TableScan.of(state, Table.VERSIONS, row.name() + "/").forEach(each));
         }
     }
 
@@ -114,7 +112,7 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
 
     private static void declared(RegistryState state, ModelName model, Consumer<VersionRef> each) {
         for (DeclaredStage stage : List.of(DeclaredStage.STAGING, DeclaredStage.PRODUCTION)) {
-            Selection.rows(state, Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage), Optional.empty())
+            TableScan.of(state, Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage))
                     .forEach(each);
         }
     }

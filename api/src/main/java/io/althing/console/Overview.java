@@ -6,7 +6,6 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
 import io.althing.registry.Freeze;
 import io.althing.registry.Leftover;
-import io.althing.registry.Model;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -20,6 +19,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Leftovers;
 import io.althing.registry.rules.ModelPolicies;
@@ -72,9 +72,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
 
     /** What the state says; the frame and what happened last come from elsewhere. */
     static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout layout, PastRollouts past) {
-        List<Model> models = state.all(Table.MODELS, "");
         List<Lane> lanes = state.all(Table.REGIONS, "").stream()
-                .map(region -> lane(state, models, region, leader, past))
+                .map(region -> lane(state, region, leader, past))
                 .toList();
         List<Need> needs = new ArrayList<>();
         List<Journey> journeys = new ArrayList<>();
@@ -94,14 +93,17 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         state.all(Table.TARGETS, "").stream()
                 .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
                 .forEach(target -> need(state, target, past).ifPresent(needs::add));
-        state.all(Table.ALIASES, "").forEach(alias -> need(state, alias).ifPresent(needs::add));
+        // only a rollout leads to a quarantine
+        TableScan.rows(state, Table.LATEST_ROLLOUTS, "", Optional.empty())
+                .flatMap(model -> state.all(Table.ALIASES, model.key() + "/").stream())
+                .forEach(alias -> need(state, alias).ifPresent(needs::add));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
         state.all(Table.AGENTS, "")
                 .forEach(agents -> agents.advice().forEach(advice -> needs.add(new Need(advice, "/console/cluster"))));
         PoliciesPage.troubles(state).forEach(words -> needs.add(new Need(words, "/console/policies")));
         return new Overview(layout, needs.stream().distinct().toList(), Freeze.active(state, now.time()), lanes,
-                journeys, !models.isEmpty(), List.of());
+                journeys, !state.range(Table.MODELS, "", Optional.empty(), 1).isEmpty(), List.of());
     }
 
     Overview with(List<JsonNode> agents, List<StoryLine> happened) {
@@ -141,13 +143,13 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 : "its agent has no quorum: " + link.path("trouble").asText();
     }
 
-    private static Lane lane(RegistryState state, List<Model> models, RegionRecord region, Optional<NodeId> leader,
+    private static Lane lane(RegistryState state, RegionRecord region, Optional<NodeId> leader,
             PastRollouts past) {
         return new Lane(region.region().value(), leader.stream().anyMatch(node -> state.get(Table.MEMBERS, node.value())
                 .filter(member -> member.region().equals(region.region())).isPresent()),
                 region.absent() ? "absent" : region.paused() ? "on hold" : "",
-                state.get(Table.AGENTS, region.region().value()).map(Overview::roles).orElse(""), models.stream()
-                        .flatMap(model -> state.get(Table.TARGETS, Table.key(model.name(), region.region())).stream())
+                state.get(Table.AGENTS, region.region().value()).map(Overview::roles).orElse(""),
+                ServingTarget.in(state, region.region()).stream()
                         .map(target -> serving(state, target, past)).toList());
     }
 

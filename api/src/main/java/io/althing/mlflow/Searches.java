@@ -8,6 +8,7 @@ import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.Tag;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
@@ -147,13 +148,9 @@ final class Searches {
                         && filter.allowsTags(key -> Optional.ofNullable(version.tags().get(key))));
     }
 
-    /** Reads rows in batches until the reader returns false. */
+    /** Reads rows until the reader returns false. */
     private <T> void scan(Table<T> table, String prefix, Optional<String> after,
             Predicate<RegistryState.Row<T>> reader) {
-        int batch = 64;
-        List<RegistryState.Row<T>> rows = state.range(table, prefix, after, batch);
-        while (rows.stream().allMatch(reader) && rows.size() == batch) {
-            rows = state.range(table, prefix, Optional.of(rows.getLast().key()), batch);
-        }
+        TableScan.rows(state, table, prefix, after).takeWhile(reader).forEach(read -> {});
     }
 }

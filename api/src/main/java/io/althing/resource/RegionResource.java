@@ -12,7 +12,6 @@ import io.althing.keys.VerifyingKey;
 import io.althing.registry.Command;
 import io.althing.registry.Conflict;
 import io.althing.registry.Genesis;
-import io.althing.registry.Model;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionRecord;
@@ -135,8 +134,7 @@ final class RegionResource implements Resource {
     }
 
     private static Whole whole(RegistryState state, RegionRecord region) {
-        List<ServingTarget> serving = state.all(Table.MODELS, "").stream().map(Model::name)
-                .flatMap(model -> state.get(Table.TARGETS, Table.key(model, region.region())).stream()).toList();
+        List<ServingTarget> serving = ServingTarget.in(state, region.region());
         List<Genesis.Member> members = state.all(Table.MEMBERS, "").stream()
                 .filter(member -> member.region().equals(region.region())).toList();
         return new Whole(region, serving, members, Regions.advice(state, region),

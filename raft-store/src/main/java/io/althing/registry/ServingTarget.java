@@ -2,6 +2,7 @@ package io.althing.registry;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -116,5 +117,12 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
 
     public ServingTarget with(Optional<IoSchema> newAdditions) {
         return new ServingTarget(model, region, stable, canary, index, actual, fault, newAdditions);
+    }
+
+    /** The region's targets by model, without those of deleted models. */
+    public static List<ServingTarget> in(RegistryState state, Region region) {
+        return TableScan.of(state, Table.TARGETS, "").filter(
+                target -> target.region.equals(region) && state.get(Table.MODELS, target.model.value()).isPresent())
+                .sorted(Comparator.comparing(ServingTarget::model)).toList();
     }
 }

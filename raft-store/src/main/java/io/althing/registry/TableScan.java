@@ -6,16 +6,26 @@ import java.util.stream.Stream;
 
 /** Reads tables that may be too large for memory. */
 public final class TableScan {
-    private static final int AT_ONCE = 256;
+    private static final int FIRST = 16;
+    private static final int MOST = 256;
 
     private TableScan() {}
 
     /** The rows under the prefix in key order, read page by page while the stream is consumed. */
     public static <T> Stream<T> of(RegistryState state, Table<T> table, String prefix) {
-        return Stream.iterate(state.range(table, prefix, Optional.empty(), AT_ONCE), page -> !page.isEmpty(),
-                page -> page.size() < AT_ONCE
-                        ? List.of()
-                        : state.range(table, prefix, Optional.of(page.getLast().key()), AT_ONCE))
-                .flatMap(List::stream).map(RegistryState.Row::value);
+        return rows(state, table, prefix, Optional.empty()).map(RegistryState.Row::value);
+    }
+
+    /** The same with their keys, after a key. Pages begin small, since many readers stop early. */
+    public static <T> Stream<RegistryState.Row<T>> rows(RegistryState state, Table<T> table, String prefix,
+            Optional<String> after) {
+        record Page<R>(List<RegistryState.Row<R>> rows, int limit) {}
+        return Stream.iterate(new Page<>(state.range(table, prefix, after, FIRST), FIRST), page -> !page.rows.isEmpty(),
+                page -> {
+                    int limit = Math.min(2 * page.limit, MOST);
+                    return new Page<>(page.rows.size() < page.limit
+                            ? List.of()
+                            : state.range(table, prefix, Optional.of(page.rows.getLast().key()), limit), limit);
+                }).flatMap(page -> page.rows.stream());
     }
 }
