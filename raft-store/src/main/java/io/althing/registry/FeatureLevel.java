@@ -143,7 +143,10 @@ public final class FeatureLevel {
     /** From this level on, there are {@link CatalogCommand}s, and every model and version has its details. A canary may add outputs and optional inputs. */
     public static final int CATALOG = 22;
 
-    private static final int OF_BUILD = Math.max(CATALOG, CommandRules.newest(Command.class));
+    /** From this level on, a version may need components and feature sets, or be a micro-version. Models have segments, and nodes record what they do. */
+    public static final int LINEAGE = 23;
+
+    private static final int OF_BUILD = Math.max(LINEAGE, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -57,6 +57,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<VersionRef> VERSIONS_BY_REQUEST = audited("version-by-request", VersionRef.class);
     /** Names and numbers that deleted or renamed versions had, if their model had a rollout by then. */
     public static final Table<VersionRef> FORMER_VERSIONS = audited("former-version", VersionRef.class);
+    public static final Table<Segment> SEGMENTS = audited("segment", Segment.class);
     public static final Table<StoredFile> FILES = audited("file", StoredFile.class);
     public static final Table<StoredFile.LoggedModel> LOGGED_MODELS = audited("logged-model",
             StoredFile.LoggedModel.class);
@@ -88,7 +89,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
                 MODELS_BY_TITLE, MODEL_DETAILS, OPEN_ROLLBACK_VOTES,
                 PINNED_GLOBALS, PINNED_POLICIES,
                 POLICY_STATE, QUESTIONS, REGIONS, REGION_POLICIES,
-                REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SERVED,
+                REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SEGMENTS, SERVED,
                 SUBSCRIPTIONS, TAGS,
                 TARGETS, TOKENS,
                 VERSIONS, VERSIONS_BY_REQUEST, VERSIONS_BY_RUN, VERSIONS_BY_STAGE, VERSION_DETAILS,
