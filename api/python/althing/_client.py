@@ -75,7 +75,8 @@ class Client:
 
         `examples` is {"inputs": rows, "outputs": the training library's answers}, each an array for the first tensor
         or a dict of arrays by tensor name. Every region compares them before the version gets users.
-        `lineage` may have dataset (a SHA-256), trainer, parent (a version), run, code, and a dict of parameters.
+        `lineage` may have dataset (a SHA-256), trainer, parent (a version), run, code, a dict of parameters,
+        base (a version), and lists of datasets, features and components ("NAME:VERSION").
         `schema` is {"inputs": [{"name", "datatype", "shape"}], "outputs": [...]}; by default what the file declares.
         """
         path = f"/v1/models/{_segment(model)}"
@@ -237,7 +238,9 @@ def _regions(regions: Iterable[str] | None) -> list[str] | None:
 def _lineage(lineage: Mapping[str, Any]) -> Json:
     fields = _given(**lineage)
     parameters = fields.pop("parameters", {})
-    return {**_values.texts(fields), "parameters": _values.texts(parameters)}
+    lists = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
+    lists = {name: [items] if isinstance(items, str) else list(items) for name, items in lists.items()}
+    return {**_values.texts(fields), **lists, "parameters": _values.texts(parameters)}
 
 
 def _tell(progress: Callable[[str], object] | None, lines: list[str], told: list[str]) -> list[str]:

@@ -1,6 +1,8 @@
 package io.althing.catalog;
 
 import io.althing.registry.DeclaredStage;
+import io.althing.registry.Dependency;
+import io.althing.registry.Dependents;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
@@ -9,6 +11,7 @@ import io.althing.registry.VersionDetails;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Adds the rest to rows of versions, and reads a model's {@link Service} once for those that follow each other. For one thread and one state. */
 public final class VersionEntries {
@@ -26,7 +29,10 @@ public final class VersionEntries {
         Service service = last.computeIfAbsent(version.model(), model -> Service.of(state, model));
         Optional<VersionDetails> details = state.get(Table.VERSION_DETAILS,
                 Table.key(version.model(), version.version()));
+        Dependency itself = Dependency.on(version.model(), version.version());
         return new VersionEntry(version, details,
-                service.stages(version, details.map(VersionDetails::stage).orElse(DeclaredStage.NONE)));
+                service.stages(version, details.map(VersionDetails::stage).orElse(DeclaredStage.NONE)),
+                Stream.of(Dependents.OF_BASE, Dependents.OF_COMPONENT)
+                        .anyMatch(way -> way.of(state, itself).findAny().isPresent()));
     }
 }

@@ -17,8 +17,10 @@ import java.util.SortedMap;
  * A version with all that describes it.
  *
  * @param details empty below {@link FeatureLevel#CATALOG}
+ * @param hasDependents whether it is the base or a component of any version
  */
-public record VersionEntry(ModelVersion version, Optional<VersionDetails> details, Stages stages) {
+public record VersionEntry(ModelVersion version, Optional<VersionDetails> details, Stages stages,
+        boolean hasDependents) {
     /** The version of that name, if there is one. */
     public static Optional<VersionEntry> find(RegistryState state, ModelName model, VersionId version) {
         return state.get(Table.VERSIONS, Table.key(model, version)).map(new VersionEntries(state)::of);

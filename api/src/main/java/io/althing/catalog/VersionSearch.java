@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The versions that meet all conditions.
@@ -78,7 +79,10 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
     private void candidates(RegistryState state, Selection<ModelVersion> selection, Consumer<ModelVersion> each) {
         String ofModel = model.map(one -> one + "/").orElse("");
         Consumer<VersionRef> named = ref -> state.get(Table.VERSIONS, ref.key()).ifPresent(each);
-        if (madeOf.run().isPresent() && FeatureLevel.agreed(state) >= FeatureLevel.CATALOG) {
+        Optional<Stream<VersionRef>> dependents = madeOf.dependents(state, model);
+        if (dependents.isPresent()) {
+            dependents.get().forEach(named);
+        } else if (madeOf.run().isPresent() && FeatureLevel.agreed(state) >= FeatureLevel.CATALOG) {
             TableScan.of(state, Table.VERSIONS_BY_RUN, VersionDetails.ofRun(madeOf.run().get()) + ofModel)
                     .forEach(named);
         } else if (!stages.isEmpty() && INDEXED.containsAll(stages)) {

@@ -21,6 +21,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.Leftovers;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Regions;
@@ -93,6 +94,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         state.all(Table.TARGETS, "").stream()
                 .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
                 .forEach(target -> need(state, target, past).ifPresent(needs::add));
+        state.all(Table.TARGETS, "").forEach(target -> Dependencies.unmet(state, target)
+                .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
         // only a rollout leads to a quarantine
         TableScan.rows(state, Table.LATEST_ROLLOUTS, "", Optional.empty())
                 .flatMap(model -> state.all(Table.ALIASES, model.key() + "/").stream())

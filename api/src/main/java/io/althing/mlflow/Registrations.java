@@ -11,6 +11,7 @@ import io.althing.http.Problems;
 import io.althing.registry.Blob;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
+import io.althing.registry.Dependency;
 import io.althing.registry.IoSchema;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
@@ -31,12 +32,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Creates versions. Nothing in a request tells a retry from the wish for another version, so the same request of the same caller counts as a
  * retry for a while, unless this node has reason to think that its answer arrived. Any event loop.
  */
 final class Registrations {
+    private static final String FEATURES = "althing.features";
+    private static final String COMPONENTS = "althing.components";
+    private static final String BASE = "althing.base";
     /** A client's seven retries take about four minutes, after a first try of up to two. */
     static final Duration RETRIES = Duration.ofMinutes(7);
 
@@ -151,13 +156,26 @@ final class Registrations {
                 .orElseGet(() -> Future.succeededFuture(ModelFile.NONE));
     }
 
+    private static <T> Optional<T> tagged(Fields fields, String key, Function<String, T> parser) {
+        return fields.tags().stream().filter(tag -> tag.key().equals(key)).findFirst()
+                .map(tag -> Problems.parse(key, tag.value(), parser));
+    }
+
+    private static List<Dependency> dependencies(String text) {
+        return Stream.of(text.split(",", -1)).map(String::strip).map(Dependency::new).toList();
+    }
+
     private static Command command(Exchange exchange, Plan plan, ModelFile file, Sha256 request) {
         Fields fields = exchange.fields();
         Optional<ModelVersion> original = plan.source().original();
         Lineage known = original.map(ModelVersion::lineage).orElseGet(Lineage::unknown);
         var lineage = new Lineage(known.dataset(), known.trainer().or(file::trainer),
                 original.filter(version -> version.model().equals(plan.model())).map(ModelVersion::version),
-                fields.text("run_id").or(known::run).or(file::run), known.code(), known.parameters());
+                fields.text("run_id").or(known::run).or(file::run), known.code(), known.parameters(), known.datasets(),
+                tagged(fields, FEATURES, Registrations::dependencies).or(known::features),
+                tagged(fields, COMPONENTS, Registrations::dependencies).or(known::components),
+                tagged(fields, BASE, VersionId::new)
+                        .or(() -> known.base().filter(base -> original.orElseThrow().model().equals(plan.model()))));
         List<TagText> tags = fields.tags();
         IoSchema schema = tags.stream().filter(tag -> tag.key().equals(SCHEMA)).findFirst()
                 .map(tag -> schema(exchange.call(), tag.value()))

@@ -220,6 +220,11 @@ public final class Words {
             case Event.WebhookDeleted e -> Optional.of("webhook " + e.name() + " deleted");
             case Event.Backdated e -> Optional.of(e.model() + e.version().map(version -> " " + version).orElse("")
                     + " was created in another registry at " + e.createdAt());
+            case Event.FeaturesServed e -> Optional.of("feature set " + e.features() + " is served in "
+                    + String.join(", ", e.regions().stream().map(Region::value).toList()));
+            case Event.FeaturesWithdrawn e -> Optional.of("feature set " + e.features() + " withdrawn in "
+                    + String.join(", ", e.regions().stream().map(Region::value).toList())
+                    + (e.reason().isBlank() ? "" : ": " + e.reason()));
             case Event.FileStored e -> Optional.of("file " + e.path() + " uploaded");
             case Event.FilesDeleted e ->
                 Optional.of((e.files() == 1 ? "a file" : e.files() + " files") + " deleted at " + e.path());

@@ -13,6 +13,7 @@ import io.althing.http.Call;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.registry.Dependency;
 import io.althing.registry.ModelName;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
@@ -45,7 +46,8 @@ final class CatalogSearches implements Resource {
                 several(call, "tag", Condition::onTag), Set.copyOf(several(call, "stage", Stage::of)),
                 several(call, "metric", Condition::onMetric), several(call, "parameter", Condition::onParameter),
                 new MadeOf(call.query("parent", VersionId::new), call.query("run"), call.query("dataset", Sha256::new),
-                        call.query("code")),
+                        call.query("code"), call.query("features", Dependency::new),
+                        call.query("component", Dependency::new), call.query("base", VersionId::new)),
                 created(call), call.query("sort", Order::of).orElse(Order.NEWEST_FIRST)));
     }
 

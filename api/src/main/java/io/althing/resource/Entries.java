@@ -26,7 +26,8 @@ final class Entries {
 
     /** What is shown beside a {@link ModelVersion}. */
     record OfVersion(Stage stage, SortedMap<String, Stage> stages, DeclaredStage declaredStage, Optional<Long> number,
-            SortedMap<String, String> tags, Optional<Origin> origin, Optional<String> registeredBy, Instant updatedAt,
+            SortedMap<String, String> tags, Optional<Origin> origin, Optional<String> registeredBy,
+            Optional<Boolean> hasDependents, Instant updatedAt,
             long revision) {}
 
     static Row<ModelEntry> row(ModelName model) {
@@ -51,7 +52,8 @@ final class Entries {
                 new OfVersion(entry.stages().overall(), stages, entry.declaredStage(),
                         entry.details().map(VersionDetails::number),
                         entry.tags(), Optional.of(entry.origin()).filter(origin -> !origin.equals(Origin.NONE)),
-                        entry.details().flatMap(VersionDetails::registeredBy), entry.updatedAt(), entry.revision()));
+                        entry.details().flatMap(VersionDetails::registeredBy),
+                        Optional.of(true).filter(yes -> entry.hasDependents()), entry.updatedAt(), entry.revision()));
     }
 
     private static Json both(Wire wire, Record row, Record beside) {

@@ -5,6 +5,7 @@ import io.althing.history.Period;
 import io.althing.history.Postmortem;
 import io.althing.history.SuccessRate;
 import io.althing.registry.Alias;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.Conflict;
 import io.althing.registry.Freeze;
@@ -19,6 +20,7 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.ServedFeatures;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Tag;
 import io.althing.registry.UnfreezeRollouts;
@@ -45,7 +47,7 @@ final class DocumentShapes {
                 SuccessRate.class, RegionView.class,
                 RegionPolicyFile.class, GlobalPolicyFile.class, PolicySet.class, Rollout.class, RegionRollout.class,
                 RollbackVote.class, Vote.class, ServingTarget.class, RegionRecord.class, StepGates.Wait.class,
-                ActivePolicies.class, Conflict.class, Freeze.class)
+                ActivePolicies.class, Conflict.class, Freeze.class, ServedFeatures.class)
                 .forEach(records::add);
         var all = new TreeMap<String, JsonObject>();
         requests(records, all);
@@ -101,6 +103,10 @@ final class DocumentShapes {
         all.put("ResumeRolloutRequest", records.object(RolloutResource.Resumption.class, Set.of("rollout"),
                 Set.of("reason", "withoutEvidence")));
         all.put("FreezeRolloutsRequest", records.object(FreezeRollouts.class, Set.of("freeze"), NONE));
+        all.put("ServeFeaturesRequest",
+                records.object(CatalogCommand.ServeFeatures.class, Set.of("features"), Set.of()));
+        all.put("WithdrawFeaturesRequest",
+                records.object(CatalogCommand.WithdrawFeatures.class, Set.of("features"), Set.of("reason")));
         all.put("UnfreezeRolloutsRequest", records.object(UnfreezeRollouts.class, Set.of("freeze"), Set.of("reason")));
         all.put("ReportStepPassedRequest",
                 records.object(Command.ReportStepPassed.class, Set.of("rollout", "region"), NONE));

@@ -194,6 +194,9 @@ class EveryOperationTest {
     private String startCanary() {
         String id = request("v2");
         advance(id, Town.AP);
+        ok(olga().post("/v1/feature-sets/clicks:12/serve", "{}"), 200);
+        ok(olga().post("/v1/feature-sets/clicks:12/withdraw", "{\"regions\": [\"eu-west\"]}"), 200);
+        assertThat(ok(olga().get("/v1/feature-sets"), 200).json().getJsonArray("items")).hasSize(2);
         Reply frozen = ok(olga().post("/v1/freezes",
                 "{\"until\": \"" + Instant.now().plus(Duration.ofDays(3)) + "\", \"reason\": \"weekend\"}"), 201);
         assertThat(ok(olga().get("/v1/freezes"), 200).json().getJsonArray("items")).hasSize(1);

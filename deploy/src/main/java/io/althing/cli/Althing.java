@@ -52,7 +52,7 @@ public final class Althing {
     private static final List<Class<?>> OWN = List.of(StatusCommand.class, ModelCommands.class, VersionCommands.class,
             ArtifactCommands.class, AliasCommands.class, MoveCommands.Import.class, MoveCommands.Export.class,
             RolloutCommands.class, FreezeCommand.class, UnfreezeCommand.class, RollbackCommand.class,
-            VoteCommands.class, PolicyCommands.class,
+            FeatureCommands.class, VoteCommands.class, PolicyCommands.class,
             RegionCommands.class, CanaryCommands.class,
             AuditCommand.class, ClusterCommands.class, BackupCommands.class, RestoreCommand.class, RecoverCommand.class,
             CertsCommands.class, TokenCommands.class, NodeCommand.class,

@@ -144,11 +144,15 @@ final class CatalogViews {
         version.path("metrics").properties()
                 .forEach(m -> out.println("metric " + m.getKey() + ": " + m.getValue().asText()));
         madeOf(version.path("lineage"), out);
-        if (version.has("children")) {
+        if (version.has("children") && !(version.get("children").isEmpty() && version.has("hasDependents"))) {
             out.println("made from this: " + (version.get("children").isEmpty()
                     ? "no version"
                     : some(version.get("children").valueStream().map(JsonNode::asText).toList())));
         }
+        Stream.of(Map.entry("microVersions", "micro-versions"), Map.entry("componentOf", "component of"))
+                .filter(each -> version.has(each.getKey()))
+                .forEach(each -> out.println(each.getValue() + ": "
+                        + some(version.get(each.getKey()).valueStream().map(JsonNode::asText).toList())));
     }
 
     private static void tensors(String kind, JsonNode tensors, PrintWriter out) {
@@ -159,8 +163,9 @@ final class CatalogViews {
 
     private static void madeOf(JsonNode lineage, PrintWriter out) {
         List<String> lines = Stream.concat(
-                lineage.properties().stream().filter(l -> !l.getValue().asText().isEmpty())
-                        .map(l -> l.getKey() + ": " + l.getValue().asText()),
+                lineage.properties().stream().filter(l -> l.getValue().isArray() || !l.getValue().asText().isEmpty())
+                        .map(l -> l.getKey() + ": "
+                                + (l.getValue().isArray() ? join(l.getValue()) : l.getValue().asText())),
                 lineage.path("parameters").properties().stream()
                         .map(p -> "parameter " + p.getKey() + ": " + p.getValue().asText()))
                 .toList();

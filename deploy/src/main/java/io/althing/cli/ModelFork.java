@@ -14,6 +14,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ModelPolicies;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -80,8 +81,8 @@ record ModelFork(ApiClient client, ModelName from, ModelName to, Consumer<String
 
     private JsonNode registered(JsonNode source, VersionId version) {
         ObjectNode body = only(source, "version", "description", "artifacts", "ioSchema", "lineage", "metrics");
-        // a parent is a version of the same model
-        body.withObjectProperty("lineage").remove("parent");
+        // parent and base are versions of the same model
+        body.withObjectProperty("lineage").remove(List.of("parent", "base"));
         return find(path(to) + "/versions/" + version)
                 .filter(copy -> only(copy, "artifacts", "ioSchema").equals(only(source, "artifacts", "ioSchema")))
                 .orElseGet(() -> send(ApiRequest.post(path(to) + "/versions", body)));

@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import io.althing.registry.AliasName;
+import io.althing.registry.Dependency;
 import io.althing.registry.FreezeId;
 import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
@@ -23,6 +24,7 @@ final class Names {
     static void teach(CommandLine line) {
         name(line, ModelName.class, ModelName::new);
         name(line, VersionId.class, VersionId::new);
+        name(line, Dependency.class, Dependency::new);
         name(line, AliasName.class, AliasName::new);
         name(line, Region.class, Region::new);
         name(line, RolloutId.class, RolloutId::new);

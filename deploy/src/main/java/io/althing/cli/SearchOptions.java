@@ -9,6 +9,7 @@ import io.althing.client.ApiClient;
 import io.althing.client.ExitCode;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
+import io.althing.registry.Dependency;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import java.net.URLEncoder;
@@ -72,6 +73,15 @@ final class SearchOptions {
         @Option(names = "--parent", paramLabel = "VERSION", description = "made from this version")
         private Optional<String> parent = Optional.empty();
 
+        @Option(names = "--features", paramLabel = "NAME:VERSION", description = "needs this feature set")
+        private Optional<String> features = Optional.empty();
+
+        @Option(names = "--component", paramLabel = "MODEL:VERSION", description = "needs this version of another model")
+        private Optional<String> component = Optional.empty();
+
+        @Option(names = "--base", paramLabel = "VERSION", description = "is a micro-version of this version")
+        private Optional<String> base = Optional.empty();
+
         @Option(names = "--run", paramLabel = "ID", description = "made by this training run")
         private Optional<String> run = Optional.empty();
 
@@ -87,6 +97,8 @@ final class SearchOptions {
         Query query() {
             return shared.query().several("stage", stages, Stage::of).several("metric", metrics, Condition::onMetric)
                     .several("parameter", parameters, Condition::onParameter).one("parent", parent, VersionId::new)
+                    .one("features", features, Dependency::new).one("component", component, Dependency::new)
+                    .one("base", base, VersionId::new)
                     .one("run", run, Function.identity()).one("code", code, Function.identity())
                     .one("dataset", dataset.map(digest -> digest.replaceFirst("^sha256:", "")), Sha256::new)
                     .one("sort", sort, Order::of);

@@ -20,6 +20,7 @@ import io.althing.codec.RecordJson;
 import io.althing.earlywarning.ReferenceBlob;
 import io.althing.files.EditedText;
 import io.althing.registry.Blob;
+import io.althing.registry.Dependency;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.runtime.Examples;
@@ -60,8 +61,8 @@ final class VersionCommands {
         @Option(names = "--untried", description = "do not load the model and ask it here first, as where another server runs it")
         private boolean untried;
 
-        @Option(names = "--lineage", paramLabel = "FILE", description = "JSON: where the version comes from")
-        private Optional<Path> lineage = Optional.empty();
+        @Mixin
+        private LineageOptions lineage = new LineageOptions();
 
         @Option(names = "--reference-profile", paramLabel = "FILE", description = "what training showed, as `althing canary profile` writes it; the agent's /status compares requests with it")
         private Optional<Path> profile = Optional.empty();
@@ -71,9 +72,6 @@ final class VersionCommands {
 
         @Option(names = "--metric", paramLabel = "NAME=VALUE", description = "a training metric; may be repeated")
         private Map<String, String> metrics = Map.of();
-
-        @Option(names = "--parameter", paramLabel = "NAME=VALUE", description = "what the training was set to, such as its learning rate; may be repeated")
-        private Map<String, String> parameters = Map.of();
 
         @Option(names = "--format", defaultValue = "onnx", description = "the file's format, recorded with the version and shown with it (default: ${DEFAULT-VALUE})")
         private String format = "onnx";
@@ -105,18 +103,6 @@ final class VersionCommands {
 
         private boolean tried() {
             return !untried && format.equalsIgnoreCase(ONNX);
-        }
-
-        private JsonNode lineage() {
-            JsonNode told = lineage.map(VersionCommands::lineageIn).orElseGet(JsonNodes::object);
-            JsonNode known = told.path("parameters");
-            if (told instanceof ObjectNode object && (known.isObject() || known.isMissingNode())) {
-                ObjectNode all = object.putObject("parameters");
-                known.properties().forEach(each -> all.put(each.getKey(),
-                        each.getValue().isValueNode() ? each.getValue().asText() : each.getValue().toString()));
-                parameters.forEach(all::put);
-            }
-            return told;
         }
 
         private RegisteredModel.Schemas schemas(ModelName model, VersionId version, Path file) {
@@ -180,7 +166,7 @@ final class VersionCommands {
                 .add(part.as(name, JSON_FILES.contains(name) ? "json" : about.format)));
         RegisteredModel.requireRoom(artifacts);
         body.set("ioSchema", schemas.registered());
-        body.set("lineage", about.lineage());
+        body.set("lineage", about.lineage.json());
         body.set("metrics", JsonNodes.tree(about.metrics));
         ApiClient client = cluster.client("operator").connectedFirst();
         if (files.values().stream().anyMatch(ArtifactFile::isLarge)) {
@@ -245,6 +231,13 @@ final class VersionCommands {
         if (found instanceof ObjectNode whole && whole.has("stage")) {
             Listing.first(client, path + "/children", Integer.MAX_VALUE).path("items").valueStream()
                     .map(child -> child.path("version")).forEach(whole.putArray("children")::add);
+            if (whole.path("hasDependents").asBoolean()) {
+                Listing.all(client, SEARCH + "?model=" + model + "&base=" + version).path("items")
+                        .forEach(micro -> whole.withArrayProperty("microVersions").add(micro.path("version")));
+                Listing.all(client, SEARCH + "?component=" + Dependency.on(model, version)).path("items")
+                        .forEach(user -> whole.withArrayProperty("componentOf")
+                                .add(Views.text(user, "model") + ":" + Views.text(user, "version")));
+            }
         }
         return cluster.print(found, CatalogViews::wholeVersion);
     }
@@ -327,15 +320,7 @@ final class VersionCommands {
         return cluster.print(cluster.client("operator").need(call), CatalogViews::version);
     }
 
-    /** As Python writes it: parameters may be NaN, and a field that is null is left out. */
-    private static JsonNode lineageIn(Path file) {
-        if (!(jsonWithNaN(file) instanceof ObjectNode fields)) {
-            throw UserError.usage(file + " holds no lineage; write an object such as {\"trainer\": \"xgboost\"}");
-        }
-        return fields.removeNulls();
-    }
-
-    private static JsonNode jsonWithNaN(Path file) {
+    static JsonNode jsonWithNaN(Path file) {
         return json(file, JsonNodes.mapper().reader().with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS));
     }
 

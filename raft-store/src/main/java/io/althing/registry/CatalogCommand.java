@@ -102,6 +102,19 @@ public sealed interface CatalogCommand extends Command.OfCatalog {
     record Backdate(ModelName model, Optional<VersionId> version, Instant createdAt,
             Instant updatedAt) implements CatalogCommand, OnModel {}
 
+    /** A command about the feature sets that regions serve. */
+    sealed interface OfFeatures extends CatalogCommand, CommandScope.InRegions {
+        Dependency features();
+    }
+
+    @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD, since = FeatureLevel.LINEAGE)
+    record ServeFeatures(Dependency features, List<Region> regions) implements OfFeatures {}
+
+    /** @param reason needed if a served version or a way back needs the feature set */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.LINEAGE)
+    record WithdrawFeatures(Dependency features, List<Region> regions,
+            @MaxSize(1000) String reason) implements OfFeatures {}
+
     /** Names bytes that the proposing node holds. A file of that path is replaced. */
     @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.CATALOG)
     record PutFile(@MaxSize(1024) String path, Sha256 digest, long size) implements OfFiles {}

@@ -307,6 +307,10 @@ public sealed interface Event {
     record Backdated(ModelName model, Optional<VersionId> version, Instant createdAt,
             Instant updatedAt) implements Event {}
 
+    record FeaturesServed(Dependency features, List<Region> regions, String by) implements Event {}
+
+    record FeaturesWithdrawn(Dependency features, List<Region> regions, String reason) implements Event {}
+
     record FileStored(String path, Sha256 digest, long size, String by) implements Event {}
 
     /** @param files how many; a folder that had {@link StoredFile#AT_ONCE} may have more */

@@ -175,7 +175,14 @@ public final class FeatureLevel {
         if (command instanceof Command.DeleteAlias delete) {
             return delete.alias().level();
         }
-        return hasOptionalInput(command) ? CATALOG : CommandRules.since(command);
+        return Math.max(ofLineage(command), hasOptionalInput(command) ? CATALOG : CommandRules.since(command));
+    }
+
+    private static int ofLineage(Command command) {
+        if (command instanceof CatalogCommand.AddVersion added) {
+            return added.lineage().level();
+        }
+        return command instanceof Command.RegisterVersion registered ? registered.lineage().level() : FIRST;
     }
 
     private static boolean hasOptionalInput(Command command) {
@@ -188,7 +195,9 @@ public final class FeatureLevel {
         return of(command) <= agreed
                 ? Optional.empty()
                 : Optional.of(new Rejection.NotNow(RULE, command.getClass().getSimpleName()
-                        + (hasOptionalInput(command) ? " with an optional input" : "") + " needs feature level "
+                        + (hasOptionalInput(command) ? " with an optional input" : "")
+                        + (ofLineage(command) > FIRST ? " with datasets, features, components or a base" : "")
+                        + " needs feature level "
                         + of(command) + "; the cluster is at " + agreed));
     }
 }

@@ -57,6 +57,9 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<VersionRef> VERSIONS_BY_REQUEST = audited("version-by-request", VersionRef.class);
     /** Names and numbers that deleted or renamed versions had, if their model had a rollout by then. */
     public static final Table<VersionRef> FORMER_VERSIONS = audited("former-version", VersionRef.class);
+    /** Under {@link Dependents#keys}. */
+    public static final Table<VersionRef> DEPENDENTS = audited("dependent", VersionRef.class);
+    public static final Table<ServedFeatures> FEATURE_SETS = audited("feature-set", ServedFeatures.class);
     public static final Table<Segment> SEGMENTS = audited("segment", Segment.class);
     public static final Table<StoredFile> FILES = audited("file", StoredFile.class);
     public static final Table<StoredFile.LoggedModel> LOGGED_MODELS = audited("logged-model",
@@ -80,9 +83,9 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     /** Every table, in the order of their names in the store. */
     public static List<Table<?>> all() {
         return List.of(ACTIVE_ROLLOUTS, AGENTS, ALIASES, ROLLBACK_VOTES, BLOBS, CLOCK, DELIVERIES, DEADLINES,
-                DEADLINE_OF,
+                DEADLINE_OF, DEPENDENTS,
                 POLICY_SETS,
-                EXCUSES, FEATURE_LEVEL, FILES, FORMER_VERSIONS, FREEZES,
+                EXCUSES, FEATURE_LEVEL, FEATURE_SETS, FILES, FORMER_VERSIONS, FREEZES,
                 GENESIS,
                 GLOBAL_POLICIES, HEARTBEATS,
                 JOURNAL_MARKS, LAST_ROLLBACKS, LATEST_ROLLOUTS, LEFTOVERS, LOGGED_MODELS, MEMBERS, MODELS,

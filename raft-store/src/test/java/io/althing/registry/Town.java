@@ -375,6 +375,6 @@ public final class Town {
 
     /** A fresh identity. */
     public String ulid() {
-        return "01JAAAAAAAAAAAAAAAAAAAAA" + String.format(Locale.ROOT, "%02d", ids++);
+        return "01JAAAAAAAAAAAAAAAAAAAA" + (char) ('A' + ids / 100) + String.format(Locale.ROOT, "%02d", ids++ % 100);
     }
 }

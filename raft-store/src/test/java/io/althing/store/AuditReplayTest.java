@@ -17,6 +17,7 @@ import io.althing.registry.Finding;
 import io.althing.registry.FreezeId;
 import io.althing.registry.FreezeRollouts;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.LineageStoryTest;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
 import io.althing.registry.Proposal;
@@ -211,7 +212,7 @@ class AuditReplayTest {
         return List.of(aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
                 policiesRefusedAndPausesPassed(), aVersionThatCannotBeLoadedAndOneThatFailedAndServesAgain(),
                 aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo(), aRestore(),
-                aFreezeAndTwoAnswers(), CatalogStory.told());
+                aFreezeAndTwoAnswers(), LineageStoryTest.told(), CatalogStory.told());
     }
 
     private static Town aFreezeAndTwoAnswers() {

@@ -51,6 +51,8 @@ final class CatalogDecisions {
             case CatalogCommand.PutWebhook c -> Subscriptions.put(context, c);
             case CatalogCommand.DeleteWebhook c -> Subscriptions.delete(context, c);
             case CatalogCommand.Backdate c -> withModel(context, c.model(), model -> backdate(context, c));
+            case CatalogCommand.ServeFeatures c -> FeatureSets.serve(context, c);
+            case CatalogCommand.WithdrawFeatures c -> FeatureSets.withdraw(context, c);
             case CatalogCommand.PutFile c -> FileDecisions.put(context, c);
             case CatalogCommand.DeleteFiles c -> FileDecisions.delete(context, c);
         };
@@ -165,7 +167,7 @@ final class CatalogDecisions {
                 .or(() -> command.origin().request().flatMap(request -> context.stale("request", request,
                         VersionDetails.requested(context.state(), model, request).map(VersionDetails::number)
                                 .orElse(0L))))
-                .or(() -> ModelDecisions.unknownParent(context, model, command.lineage()))
+                .or(() -> ModelDecisions.unfitLineage(context, model, command.lineage()))
                 .or(() -> unfitVersionTags(new TreeMap<>(), command.tags(), List.of()));
         if (refusal.isPresent()) {
             return refusal.get();

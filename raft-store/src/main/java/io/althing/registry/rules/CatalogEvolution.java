@@ -3,6 +3,7 @@ package io.althing.registry.rules;
 import io.althing.registry.Alias;
 import io.althing.registry.Applied;
 import io.althing.registry.DeclaredStage;
+import io.althing.registry.Dependents;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Model;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** What events change of models' and versions' details, and of their indexes. */
 final class CatalogEvolution {
@@ -189,11 +191,17 @@ final class CatalogEvolution {
         draft.put(Table.VERSION_DETAILS, ref.key(), details);
         draft.put(Table.VERSIONS_BY_STAGE, details.stageKey(), ref);
         details.runKey().ifPresent(key -> draft.put(Table.VERSIONS_BY_RUN, key, ref));
+        dependencyKeys(draft, ref).forEach(key -> draft.put(Table.DEPENDENTS, key, ref));
+    }
+
+    private static Stream<String> dependencyKeys(Draft draft, VersionRef ref) {
+        return draft.get(Table.VERSIONS, ref.key()).stream().flatMap(Dependents::keys);
     }
 
     /** Regions remember by name what they served, so other files must never get the name. */
     private static void remove(Draft draft, VersionDetails details) {
         var ref = new VersionRef(details.model(), details.version());
+        dependencyKeys(draft, ref).forEach(key -> draft.delete(Table.DEPENDENTS, key));
         draft.delete(Table.VERSIONS, ref.key());
         draft.delete(Table.VERSION_DETAILS, ref.key());
         draft.delete(Table.VERSIONS_BY_STAGE, details.stageKey());

@@ -36,7 +36,10 @@ final class Evolution {
                 draft.update(Table.REGIONS, e.region().value(), r -> r.withKeys(e.publicKeys(), at.index()));
             case Event.RegionAdded e -> draft.put(Table.REGIONS, e.region().value(), RegionRecord
                     .active(e.region(), List.of(e.publicKey()), at.index()).onHold(true, e.why(), at.index()));
-            case Event.RegionRemoved e -> RegionEvolution.removed(draft, e.region(), at);
+            case Event.RegionRemoved e -> {
+                RegionEvolution.removed(draft, e.region(), at);
+                FeatureSets.removed(draft, e.region());
+            }
             case Event.AbsenceRequested e ->
                 draft.update(Table.REGIONS, e.region().value(), r -> r.declared(e.declaration(), at.index()));
             case Event.RegionAbsent e -> RegionEvolution.absent(draft, e, at);
@@ -78,6 +81,8 @@ final class Evolution {
             }
             case Event.WebhookDeleted e -> Subscriptions.deleted(draft, e.id());
             case Event.Backdated e -> CatalogEvolution.backdated(draft, e);
+            case Event.FeaturesServed e -> FeatureSets.declared(draft, e, at);
+            case Event.FeaturesWithdrawn e -> FeatureSets.withdrawn(draft, e);
             case Event.FileStored e -> FileDecisions.stored(draft, e, at);
             case Event.FilesDeleted e -> FileDecisions.deleted(draft, e);
             case Event.TagSet e -> draft.put(Table.TAGS, Table.key(e.model(), e.key()),

@@ -121,7 +121,7 @@ final class ModelDecisions {
         if (command.ioSchema().inputs().isEmpty() || command.ioSchema().outputs().isEmpty()) {
             return DecisionContext.invalid("ioSchema", "empty", "name at least one input and one output");
         }
-        return unknownParent(context, command.model(), command.lineage()).orElseGet(() -> DecisionContext
+        return unfitLineage(context, command.model(), command.lineage()).orElseGet(() -> DecisionContext
                 .accept(new Event.VersionRegistered(command.model(), command.version(), command.description(),
                         command.artifacts(), command.ioSchema(), command.lineage(), command.metrics())));
     }
@@ -137,10 +137,11 @@ final class ModelDecisions {
                         "version '" + version + "' of model '" + model + "' " + why)));
     }
 
-    static Optional<Outcome> unknownParent(DecisionContext context, ModelName model, Lineage lineage) {
+    static Optional<Outcome> unfitLineage(DecisionContext context, ModelName model, Lineage lineage) {
         return lineage.parent()
                 .filter(parent -> context.state().get(Table.VERSIONS, Table.key(model, parent)).isEmpty())
-                .map(parent -> DecisionContext.invalid("lineage.parent", parent, "no such version of this model"));
+                .map(parent -> DecisionContext.invalid("lineage.parent", parent, "no such version of this model"))
+                .or(() -> Dependencies.unfit(context.state(), model, lineage));
     }
 
     static Outcome confirm(DecisionContext context, Command.ConfirmArtifacts command) {

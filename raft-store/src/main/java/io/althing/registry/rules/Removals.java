@@ -84,7 +84,8 @@ public final class Removals {
         return Rollbacks.latest(state, model).filter(rollout -> rollout.version().equals(version))
                 .filter(rollout -> targets.stream().anyMatch(t -> t.stable().isPresent()))
                 .map(rollout -> "it is the version of the model's latest rollout, " + rollout.id()
-                        + "; try again after the next one");
+                        + "; try again after the next one")
+                .or(() -> Dependencies.use(state, model, version));
     }
 
     /** What the region is to serve, and what it may still serve. */
@@ -150,7 +151,7 @@ public final class Removals {
             return Optional.of("it is served in " + regions + "; stop it first: althing model stop " + model);
         }
         return targets.isEmpty()
-                ? open(state, model).findFirst().map(Removals::unfinished)
+                ? open(state, model).findFirst().map(Removals::unfinished).or(() -> Dependencies.use(state, model))
                 : Optional.of("its stop is not confirmed in " + regions);
     }
 

@@ -1,6 +1,7 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Alias;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.ModelName;
@@ -132,6 +133,11 @@ public final class Retention {
                         .forEach(ways::add);
             }
         });
+        Stream.concat(List.copyOf(ways).stream(), target.canary().map(CanaryShare::version).stream())
+                .forEach(version -> Dependencies.base(state, target.model(), version).ifPresent(ways::add));
+        target.stable().flatMap(stable -> Dependencies.base(state, target.model(), stable)).flatMap(
+                base -> WayBack.of(state, target.aimed(Optional.of(base), Optional.empty(), target.index()), base))
+                .ifPresent(ways::add);
         return ways;
     }
 

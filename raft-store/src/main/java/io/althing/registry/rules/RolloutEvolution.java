@@ -254,11 +254,13 @@ final class RolloutEvolution {
         }
     }
 
-    /** Whoever looks for a way back reads all that a region served: the newest are enough. */
+    /** Whoever looks for a way back reads all that a region served: the newest are enough. Micro-versions displace at most half of the others. */
     private static void forgetOldest(Draft draft, String region) {
         List<Served> served = draft.all(Table.SERVED, region);
         if (served.size() > MOST_SERVED) {
-            served.stream().min(Comparator.comparingLong(Served::lastIndex))
+            List<Served> micro = served.stream()
+                    .filter(one -> Dependencies.base(draft, one.model(), one.version()).isPresent()).toList();
+            (micro.size() > MOST_SERVED / 2 ? micro : served).stream().min(Comparator.comparingLong(Served::lastIndex))
                     .ifPresent(oldest -> draft.delete(Table.SERVED, region + oldest.version()));
         }
     }

@@ -93,6 +93,7 @@ final class RolloutRequests {
                         ? served.stream().flatMap(target -> breaking(next.state(), version, target).stream())
                                 .findFirst()
                         : incompatible(next, version, served))
+                .or(() -> Dependencies.refusal(next.state(), version, scope))
                 .or(() -> tooFarApart(context, next, command, scope))
                 .orElseGet(() -> accepted(context, command, new Plan(version, scope, kind)));
     }

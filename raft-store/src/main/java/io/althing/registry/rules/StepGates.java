@@ -103,7 +103,7 @@ public final class StepGates {
             return first.filter(wait -> !wait.rule().equals("monitoring") || !confirmed(state, place))
                     .or(() -> rolledBackByAgent(state, place)).or(() -> frozen);
         }
-        first = first.or(() -> window(state, place, now));
+        first = first.or(() -> Dependencies.wait(state, place)).or(() -> window(state, place, now));
         if (first.isPresent()) {
             return first;
         }

@@ -116,7 +116,7 @@ final class TokenDecisions {
                         + rollout.version() + " " + option(own) + " --reason TEXT";
     }
 
-    private static String option(List<Region> regions) {
+    static String option(List<Region> regions) {
         return "--regions " + RolloutEnd.names(regions).replace(" ", "");
     }
 
@@ -133,6 +133,7 @@ final class TokenDecisions {
             case CatalogCommand.DeleteModel delete ->
                 limits.include(delete.model()) && mayRemove(state, limits, delete.model());
             case CatalogCommand.OfFiles files -> true;
+            case CatalogCommand.OfFeatures features -> limits.models().isEmpty() && limits.include(features.regions());
             case CommandScope.OnModel on -> limits.include(on.model())
                     && limits.include(command instanceof CommandScope.InRegions in ? in.regions() : List.of());
             case CommandScope.OnRollout on -> {

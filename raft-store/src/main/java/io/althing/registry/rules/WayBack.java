@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Where a region goes when a version is taken back there. Every rollback, whoever decides it, asks here. */
 final class WayBack {
@@ -33,6 +34,7 @@ final class WayBack {
     /**
      * What the region serves beside the condemned version; else the newest version that the registry had the region serve, that the region
      * confirmed, and that never failed; else nothing. A version in doubt comes last, and so does a holdback's version that has failed.
+     * A micro-version returns to its base.
      *
      * @param condemned what may not serve on
      */
@@ -45,9 +47,14 @@ final class WayBack {
         List<VersionId> others = served(state, target).stream().map(Served::version).filter(v -> !v.equals(condemned))
                 .filter(v -> first || target.canary().filter(c -> c.version().equals(v)).isEmpty()).toList();
         Predicate<VersionId> sound = v -> sound(state, target.model(), v);
-        return others.stream().filter(sound).filter(v -> !doubted(state, target.model(), v))
-                .filter(v -> !rolledBackByAgent(state, target, v)).findFirst()
-                .or(() -> others.stream().filter(sound).findFirst()).or(() -> present);
+        Predicate<VersionId> trusted = sound
+                .and(v -> !doubted(state, target.model(), v) && !rolledBackByAgent(state, target, v));
+        Optional<VersionId> base = Dependencies.base(state, target.model(), condemned);
+        // a micro-version has learnt all that its base has
+        Predicate<VersionId> wellBased = v -> Dependencies.base(state, target.model(), v)
+                .map(its -> others.contains(its) && sound.test(its)).orElse(true);
+        return base.filter(others::contains).filter(trusted).or(() -> Stream.of(trusted.and(wellBased), trusted, sound)
+                .flatMap(fit -> others.stream().filter(fit)).findFirst()).or(() -> present);
     }
 
     /** Whether regions vote on the version, or a person has yet to decide what their vote left open. */

@@ -1,0 +1,61 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.client.JsonNodes;
+import io.althing.client.UserError;
+import io.althing.registry.Dependency;
+import io.althing.registry.VersionId;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** What a registration says of where a version comes from. Options add to the file. */
+final class LineageOptions {
+    @Option(names = "--lineage", paramLabel = "FILE", description = "JSON: where the version comes from")
+    private Optional<Path> file = Optional.empty();
+
+    @Option(names = "--parameter", paramLabel = "NAME=VALUE", description = "what the training was set to, such as its learning rate; may be repeated")
+    private Map<String, String> parameters = Map.of();
+
+    @Option(names = "--features", paramLabel = "NAME:VERSION", description = "a feature set that a region must serve before this version; may be repeated")
+    private List<Dependency> features = List.of();
+
+    @Option(names = "--component", paramLabel = "MODEL:VERSION", description = "a version of another model that a region must serve before this one; may be repeated")
+    private List<Dependency> components = List.of();
+
+    @Option(names = "--base", paramLabel = "VERSION", description = "makes it a micro-version, whose rollback returns to this full version")
+    private Optional<VersionId> base = Optional.empty();
+
+    /** A field of the wrong kind stays as it is, for the node to refuse. */
+    JsonNode json() {
+        ObjectNode told = file.map(LineageOptions::read).orElseGet(JsonNodes::object);
+        JsonNode known = told.path("parameters");
+        if (known.isObject() || known.isMissingNode()) {
+            ObjectNode all = told.putObject("parameters");
+            known.properties().forEach(each -> all.put(each.getKey(),
+                    each.getValue().isValueNode() ? each.getValue().asText() : each.getValue().toString()));
+            parameters.forEach(all::put);
+        }
+        add(told, "features", features);
+        add(told, "components", components);
+        base.ifPresent(version -> told.put("base", version.value()));
+        return told;
+    }
+
+    private static void add(ObjectNode told, String field, List<Dependency> more) {
+        if (!told.has(field) || told.get(field).isArray()) {
+            more.forEach(one -> told.withArrayProperty(field).add(one.value()));
+        }
+    }
+
+    /** As Python writes it: parameters may be NaN, and a field that is null is left out. */
+    private static ObjectNode read(Path file) {
+        if (!(VersionCommands.jsonWithNaN(file) instanceof ObjectNode fields)) {
+            throw UserError.usage(file + " holds no lineage; write an object such as {\"trainer\": \"xgboost\"}");
+        }
+        return fields.removeNulls();
+    }
+}

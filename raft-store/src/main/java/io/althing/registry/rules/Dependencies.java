@@ -1,0 +1,142 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.CanaryShare;
+import io.althing.registry.Dependency;
+import io.althing.registry.Dependents;
+import io.althing.registry.Lineage;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Outcome;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import io.althing.registry.VersionRef;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a version needs in a region: its feature sets, its components and its base. They hold up rollouts, and never a rollback. */
+public final class Dependencies {
+    private static final String RULE = "dependency";
+
+    private Dependencies() {}
+
+    /** Why a version of the model cannot have the lineage. */
+    static Optional<Outcome> unfit(RegistryState state, ModelName model, Lineage lineage) {
+        Set<ModelName> named = new HashSet<>(Set.of(model));
+        for (Dependency component : lineage.allComponents()) {
+            if (!named.add(component.ref().model())) {
+                return Optional.of(DecisionContext.invalid("lineage.components", component,
+                        "a region has one stable version of a model, so name other models than " + model
+                                + ", each once"));
+            }
+            if (state.get(Table.VERSIONS, component.ref().key()).isEmpty()) {
+                return Optional.of(
+                        DecisionContext.invalid("lineage.components", component, "no such version; register it first"));
+            }
+        }
+        return lineage.base()
+                .flatMap(base -> (state.get(Table.VERSIONS, Table.key(model, base)).isEmpty()
+                        ? Optional.of("no such version of this model")
+                        : base(state, model, base).map(full -> "is a micro-version itself; name " + full
+                                + " as the base and " + base + " as the parent"))
+                        .map(why -> DecisionContext.invalid("lineage.base", base, why)));
+    }
+
+    /** The base of a micro-version. */
+    static Optional<VersionId> base(RegistryState state, ModelName model, VersionId version) {
+        return state.get(Table.VERSIONS, Table.key(model, version)).flatMap(found -> found.lineage().base());
+    }
+
+    /** Why the version cannot be rolled out in all these regions. */
+    static Optional<Outcome> refusal(RegistryState state, ModelVersion version, List<Region> scope) {
+        String fit = scope.stream().filter(region -> obstacle(state, version, List.of(region)).isEmpty())
+                .map(Region::value).collect(Collectors.joining(","));
+        return obstacle(state, version, scope).map(why -> DecisionContext.notNow(RULE,
+                why + (fit.isEmpty() ? "" : ". To begin elsewhere, request this rollout with --regions " + fit)));
+    }
+
+    /** What the region has lost since the rollout was requested. */
+    static Optional<StepGates.Wait> wait(RegistryState state, RolloutSteps.Place place) {
+        return state.get(Table.VERSIONS, Table.key(place.rollout().model(), place.rollout().version()))
+                .flatMap(version -> obstacle(state, version, List.of(place.part().region())))
+                .flatMap(why -> StepGates.wait(RULE, why + StepGates.orAbort(place)));
+    }
+
+    /** What the versions of the target need and the region does not serve, for people. */
+    public static List<String> unmet(RegistryState state, ServingTarget target) {
+        return Stream.concat(target.stable().stream(), target.canary().map(CanaryShare::version).stream())
+                .flatMap(version -> state.get(Table.VERSIONS, Table.key(target.model(), version)).stream())
+                .flatMap(version -> missing(state, version, List.of(target.region()))).toList();
+    }
+
+    private static Optional<String> obstacle(RegistryState state, ModelVersion version, List<Region> regions) {
+        return missing(state, version, regions).findFirst().or(() -> version.lineage().base().flatMap(base -> {
+            List<Region> without = regions.stream().filter(region -> !canReturn(state, version.model(), region, base))
+                    .toList();
+            return Optional.of(without).filter(some -> !some.isEmpty()).map(some -> version.model() + " "
+                    + version.version() + " is a micro-version, and "
+                    + RolloutEnd.names(some) + " could not return to its base " + base
+                    + ", which has failed or was not served there. Register it as a full version, or first: althing rollout start "
+                    + version.model() + " " + base + " " + TokenDecisions.option(some));
+        }));
+    }
+
+    private static boolean canReturn(RegistryState state, ModelName model, Region region, VersionId base) {
+        return WayBack.sound(state, model, base) && (state.get(Table.SERVED, Table.key(model, region, base))
+                .filter(served -> !served.retired()).isPresent() || stable(state, new VersionRef(model, base), region));
+    }
+
+    private static Stream<String> missing(RegistryState state, ModelVersion version, List<Region> regions) {
+        return Stream.concat(
+                version.lineage().allFeatures().stream()
+                        .flatMap(features -> lack(regions, region -> FeatureSets.served(state, features, region),
+                                "the feature set " + features + ", which is not served in ",
+                                ". Once the feature store serves it there: althing features serve " + features)),
+                version.lineage().allComponents().stream().map(Dependency::ref).flatMap(component -> lack(regions,
+                        region -> stable(state, component, region),
+                        "the component " + component.model() + " " + component.version()
+                                + ", which is not the stable version in ",
+                        ". To serve it there: althing rollout start " + component.model() + " " + component.version())))
+                .map(what -> version.model() + " " + version.version() + " needs " + what);
+    }
+
+    private static Stream<String> lack(List<Region> regions, Predicate<Region> has, String what, String remedy) {
+        List<Region> without = regions.stream().filter(has.negate()).toList();
+        return without.isEmpty()
+                ? Stream.empty()
+                : Stream.of(what + RolloutEnd.names(without) + remedy + " " + TokenDecisions.option(without));
+    }
+
+    /** Whether the version is the stable one by the region's target, and has users by its last report. */
+    private static boolean stable(RegistryState state, VersionRef component, Region region) {
+        return state.get(Table.TARGETS, Table.key(component.model(), region))
+                .filter(target -> target.stable().equals(Optional.of(component.version())))
+                .filter(target -> target.fault().filter(fault -> fault.version().equals(component.version())).isEmpty())
+                .flatMap(ServingTarget::actual).filter(actual -> actual.answersWith(component.version())).isPresent();
+    }
+
+    /** Why other versions keep this one from losing its name. */
+    static Optional<String> use(RegistryState state, ModelName model, VersionId version) {
+        Dependency needed = Dependency.on(model, version);
+        return Dependents.OF_COMPONENT.of(state, needed).findFirst()
+                .map(user -> "it is a component of " + user.model() + " " + user.version()
+                        + "; first delete all that this lists: althing version list --component " + needed)
+                .or(() -> Dependents.OF_BASE.of(state, needed).findFirst()
+                        .map(micro -> "it is the base of " + micro.version()
+                                + "; first delete all that this lists: althing version list " + model + " --base "
+                                + version));
+    }
+
+    /** Why versions of other models keep this model from losing its name. */
+    static Optional<String> use(RegistryState state, ModelName model) {
+        return Dependents.OF_COMPONENT.of(state, model).findFirst().map(
+                user -> "it is a component of " + user.model() + " " + user.version() + "; delete that version first");
+    }
+}

@@ -1,0 +1,87 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Applied;
+import io.althing.registry.CanaryShare;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.CommandScope;
+import io.althing.registry.Dependency;
+import io.althing.registry.Event;
+import io.althing.registry.Outcome;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.ServedFeatures;
+import io.althing.registry.Table;
+import io.althing.registry.TableScan;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Which versions of feature sets the regions' feature stores serve. The registry knows only what it is told. */
+final class FeatureSets {
+    private FeatureSets() {}
+
+    static boolean served(RegistryState state, Dependency features, Region region) {
+        return state.get(Table.FEATURE_SETS, Table.key(features, region)).isPresent();
+    }
+
+    static Outcome serve(DecisionContext context, CatalogCommand.ServeFeatures command) {
+        return unknownRegion(context, command).orElseGet(() -> DecisionContext
+                .accept(new Event.FeaturesServed(command.features(), regions(context, command), context.actor().id())));
+    }
+
+    static Outcome withdraw(DecisionContext context, CatalogCommand.WithdrawFeatures command) {
+        RegistryState state = context.state();
+        List<Region> serving = regions(context, command).stream()
+                .filter(region -> served(state, command.features(), region)).toList();
+        return unknownRegion(context, command)
+                .or(() -> command.reason().isBlank()
+                        ? use(state, command.features(), serving).map(why -> DecisionContext.notNow("in-use",
+                                why + "; give a reason to withdraw it all the same"))
+                        : Optional.empty())
+                .orElseGet(() -> serving.isEmpty()
+                        ? DecisionContext.noSuch("served feature set", command.features())
+                        : DecisionContext
+                                .accept(new Event.FeaturesWithdrawn(command.features(), serving, command.reason())));
+    }
+
+    private static Optional<String> use(RegistryState state, Dependency features, List<Region> regions) {
+        return TableScan.of(state, Table.TARGETS, "").filter(target -> regions.contains(target.region()))
+                .flatMap(target -> Stream
+                        .of(target.stable().stream(), target.canary().map(CanaryShare::version).stream(),
+                                target.lingering().stream(), Retention.waysBack(state, target).stream().sorted())
+                        .flatMap(versions -> versions)
+                        .filter(version -> state.get(Table.VERSIONS, Table.key(target.model(), version))
+                                .filter(found -> found.lineage().allFeatures().contains(features)).isPresent())
+                        .map(version -> target.model() + " " + version + " needs " + features + ", and "
+                                + target.region()
+                                + (target.names(version) || target.lingering().contains(version)
+                                        ? " serves it"
+                                        : " may return to it in a rollback")))
+                .findFirst();
+    }
+
+    private static List<Region> regions(DecisionContext context, CommandScope.InRegions command) {
+        return Regions.all(context.state()).stream()
+                .filter(region -> command.regions().isEmpty() || command.regions().contains(region)).toList();
+    }
+
+    private static Optional<Outcome> unknownRegion(DecisionContext context, CommandScope.InRegions command) {
+        return command.regions().stream().filter(region -> !Regions.all(context.state()).contains(region)).findFirst()
+                .map(region -> DecisionContext.noSuch("region", region));
+    }
+
+    static void declared(Draft draft, Event.FeaturesServed event, Applied at) {
+        event.regions().stream().filter(region -> !served(draft, event.features(), region))
+                .forEach(region -> draft.put(Table.FEATURE_SETS, Table.key(event.features(), region),
+                        new ServedFeatures(event.features(), region, event.by(), at.time())));
+    }
+
+    static void withdrawn(Draft draft, Event.FeaturesWithdrawn event) {
+        event.regions().forEach(region -> draft.delete(Table.FEATURE_SETS, Table.key(event.features(), region)));
+    }
+
+    static void removed(Draft draft, Region region) {
+        draft.all(Table.FEATURE_SETS, "").stream().filter(served -> served.region().equals(region))
+                .forEach(served -> draft.delete(Table.FEATURE_SETS, Table.key(served.features(), region)));
+    }
+}

@@ -1,0 +1,167 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.ADMIN;
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.DIGITS;
+import static io.althing.registry.Town.EU;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.US;
+import static io.althing.registry.Town.V1;
+import static io.althing.registry.Town.V2;
+import static io.althing.registry.Town.V3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.rules.Dependencies;
+import io.althing.registry.rules.Retention;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The promises of docs/LINEAGE.md. */
+public class LineageStoryTest {
+    private static final Dependency CLICKS = new Dependency("clicks:12");
+    private static final ModelName RANKER = new ModelName("ranker");
+
+    private Town town = Town.serving();
+
+    /** A cluster in which every command about dependencies is given. */
+    public static Town told() {
+        var story = new LineageStoryTest();
+        story.ranker(V1);
+        story.town.live(story.micro("v1.1", V1));
+        story.town.does(OPERATOR, story.town.rollback(Optional.of(new VersionId("v1.1"))));
+        story.town.does(OPERATOR, new CatalogCommand.ServeFeatures(CLICKS, List.of()));
+        story.withClicks();
+        story.town.does(OPERATOR, new CatalogCommand.WithdrawFeatures(CLICKS, List.of(EU), ""));
+        return story.town;
+    }
+
+    private static Command.RegisterVersion version(ModelName model, String name, List<Dependency> features,
+            List<Dependency> components, Optional<VersionId> base) {
+        Command.RegisterVersion plain = Town.version(new VersionId(name));
+        return new Command.RegisterVersion(model, plain.version(), "", plain.artifacts(), plain.ioSchema(),
+                new Lineage(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                        new TreeMap<>(),
+                        Optional.empty(), Optional.of(features), Optional.of(components), base),
+                plain.metrics());
+    }
+
+    private VersionId ready(Command.RegisterVersion version) {
+        town.does(OPERATOR, version);
+        Town.REGIONS.forEach(region -> town.does(Town.node(region),
+                new Command.ConfirmArtifacts(version.model(), version.version(), region)));
+        return version.version();
+    }
+
+    private VersionId micro(String name, VersionId base) {
+        return ready(version(DIGITS, name, List.of(), List.of(), Optional.of(base)));
+    }
+
+    private VersionId withClicks() {
+        return ready(version(DIGITS, "v4", List.of(CLICKS), List.of(), Optional.empty()));
+    }
+
+    private void ranker(VersionId component) {
+        town.does(OPERATOR, new Command.CreateModel(RANKER, "", "olga"));
+        ready(version(RANKER, "v1", List.of(), List.of(Dependency.on(DIGITS, component)), Optional.empty()));
+    }
+
+    private Command rollout(ModelName model, VersionId version) {
+        return new Command.RequestRollout(new RolloutId(town.ulid()), model, version, List.of(), "", Optional.empty());
+    }
+
+    private String afterRollbackOf(String version) {
+        town.does(OPERATOR, town.rollback(Optional.of(new VersionId(version))));
+        town.confirmAll();
+        return town.target(EU).words();
+    }
+
+    @Test
+    void a_rollout_is_refused_where_its_feature_set_is_not_served_and_waits_where_that_is_withdrawn() {
+        VersionId version = withClicks();
+        town.does(OPERATOR, new CatalogCommand.ServeFeatures(CLICKS, List.of(AP, US)));
+        assertThat(town.refused(OPERATOR, rollout(DIGITS, version)).detail())
+                .contains("clicks:12, which is not served in eu-west", "--regions ap-south,us-east");
+
+        RolloutId id = town.rollout(version, AP);
+        town.does(OPERATOR, new CatalogCommand.WithdrawFeatures(CLICKS, List.of(), ""));
+        assertThat(town.waits(id, AP)).isEqualTo("dependency");
+        town.does(OPERATOR, new CatalogCommand.ServeFeatures(CLICKS, List.of()));
+        assertThat(town.waits(id, AP)).isEqualTo("nothing");
+    }
+
+    @Test
+    void a_needed_feature_set_is_withdrawn_only_with_a_reason_and_holds_up_no_rollback() {
+        town.does(OPERATOR, new CatalogCommand.ServeFeatures(CLICKS, List.of()));
+        town.live(withClicks());
+        var withdrawal = new CatalogCommand.WithdrawFeatures(CLICKS, List.of(EU), "");
+        assertThat(town.refused(OPERATOR, withdrawal).detail()).contains("eu-west serves it");
+        town.live(V2);
+        assertThat(town.refused(OPERATOR, withdrawal).detail()).contains("may return to it");
+
+        town.does(OPERATOR, new CatalogCommand.WithdrawFeatures(CLICKS, List.of(EU), "the store has lost it"));
+        assertThat(afterRollbackOf("v2")).isEqualTo("v4");
+        assertThat(Dependencies.unmet(town.state(), town.target(EU))).singleElement().asString().contains("clicks:12");
+        assertThat(Dependencies.unmet(town.state(), town.target(US))).isEmpty();
+    }
+
+    @Test
+    void a_component_must_be_stable_first() {
+        ranker(V2);
+        assertThat(town.refused(OPERATOR, rollout(RANKER, V1)).detail()).contains("althing rollout start digits v2");
+        town.live(V2);
+        assertThat(town.does(OPERATOR, rollout(RANKER, V1))).hasAtLeastOneElementOfType(Event.RolloutRequested.class);
+    }
+
+    @Test
+    void components_and_bases_keep_their_names_while_a_version_names_them() {
+        town = Town.withModel();
+        ranker(V2);
+        micro("v3.1", V3);
+        var renamed = new ModelName("sorter");
+        town.does(OPERATOR, new CatalogCommand.RenameModel(RANKER, renamed, Optional.empty()));
+        assertThat(town.refused(ADMIN, new CatalogCommand.DeleteVersion(DIGITS, V2, "")).detail())
+                .contains("component of sorter v1");
+        assertThat(town.refused(ADMIN, new CatalogCommand.DeleteModel(DIGITS, "")).detail())
+                .contains("component of sorter v1");
+        assertThat(town.refused(ADMIN, new CatalogCommand.RenameVersion(DIGITS, V3, new VersionId("x"))).detail())
+                .contains("base of v3.1");
+
+        town.does(ADMIN, new CatalogCommand.DeleteModel(renamed, ""));
+        town.does(ADMIN, new CatalogCommand.DeleteModel(DIGITS, ""));
+        assertThat(town.state().all(Table.DEPENDENTS, "")).isEmpty();
+    }
+
+    @Test
+    void a_micro_version_returns_to_its_base_however_many_came_between_and_the_base_to_the_version_before() {
+        town.live(V2);
+        IntStream.rangeClosed(1, 105).forEach(n -> town.live(micro("v2." + n, V2)));
+        assertThat(Retention.needed(town.state(), DIGITS)).contains(V1, V2);
+        assertThat(afterRollbackOf("v2.105")).isEqualTo("v2");
+        assertThat(afterRollbackOf("v2")).isEqualTo("v1");
+    }
+
+    @Test
+    void a_full_version_returns_to_the_micro_version_before_it() {
+        town.live(micro("v1.1", V1));
+        town.live(V2);
+        assertThat(afterRollbackOf("v2")).isEqualTo("v1.1");
+    }
+
+    @Test
+    void a_micro_version_needs_a_full_base_that_the_region_has_served() {
+        VersionId micro = micro("v2.1", V2);
+        assertThat(town.refused(OPERATOR, rollout(DIGITS, micro)).detail()).contains("could not return to its base v2");
+        assertThat(town.refused(OPERATOR, version(DIGITS, "v2.2", List.of(), List.of(), Optional.of(micro))).detail())
+                .contains("name v2 as the base");
+    }
+
+    @Test
+    void a_cluster_with_older_builds_takes_no_dependencies() {
+        town = Town.old(policy -> policy, policy -> policy);
+        assertThat(town.refused(OPERATOR, version(DIGITS, "v4", List.of(CLICKS), List.of(), Optional.empty())).detail())
+                .contains("feature level 23");
+    }
+}
