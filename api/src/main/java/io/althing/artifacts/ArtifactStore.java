@@ -45,6 +45,7 @@ public final class ArtifactStore {
 
     private final Path directory;
     private final Limits limits;
+    private volatile Consumer<Sha256> onSwept = digest -> {};
     private final Incoming incoming;
     private volatile Optional<BucketTier> tier = Optional.empty();
     private final LongSupplier freeBytes;
@@ -219,7 +220,11 @@ public final class ArtifactStore {
         List<IOException> failed = new ArrayList<>();
         for (Sha256 digest : unnamed(named)) {
             try {
-                freed += deleteIfOld(digest, since);
+                long bytes = deleteIfOld(digest, since);
+                freed += bytes;
+                if (bytes > 0) {
+                    onSwept.accept(digest);
+                }
             } catch (IOException e) {
                 failed.add(e);
             }
@@ -229,6 +234,11 @@ public final class ArtifactStore {
             throw failed.getFirst();
         }
         return freed;
+    }
+
+    /** The listener is told of each artifact that {@link #sweep} deletes. */
+    public void onSwept(Consumer<Sha256> listener) {
+        onSwept = listener;
     }
 
     /** How many bytes {@link #sweep} would free. */

@@ -3,6 +3,7 @@ package io.althing.http;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.security.Authenticator;
+import io.althing.store.ActivityLog;
 import io.althing.store.RegistryStore;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.InstantSource;
@@ -16,4 +17,5 @@ import java.util.function.Supplier;
  * @param meters where figures are kept and scraped from
  */
 public record ApiContext(RegistryStore store, Region region, NodeId node, Authenticator authenticator,
-        InstantSource clock, Supplier<String> ids, Wire wire, Settings settings, PrometheusMeterRegistry meters) {}
+        InstantSource clock, Supplier<String> ids, Wire wire, Settings settings, PrometheusMeterRegistry meters,
+        ActivityLog activity) {}

@@ -234,6 +234,7 @@ public final class Call {
         if (actor.kind() == Actor.Kind.ANONYMOUS) {
             throw Problems.anonymous().asException();
         }
+        Attempts.of(context, command);
         return propose(new Proposal(id, actor, api.node(), revision.get(), command), id,
                 stateDecidesRights(command));
     }

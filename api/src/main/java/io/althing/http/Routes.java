@@ -114,6 +114,7 @@ public final class Routes {
             }
             case Judgement.Known known -> {
                 IssuedToken.keep(context, known);
+                Attempts.by(context, known.actor());
                 yield onBehalf(context, known.actor());
             }
             case Judgement.Refused refused -> {
@@ -206,13 +207,6 @@ public final class Routes {
         return serving.workers();
     }
 
-    /** Offered Basic, a browser keeps the answer from a page's script and opens its own password dialog. */
-    private static List<String> challenges(HttpServerRequest request) {
-        return request.getHeader("X-Requested-With") == null
-                ? List.of("Bearer", "Basic realm=\"Althing\", charset=\"UTF-8\"")
-                : List.of("Bearer");
-    }
-
     /** The caller with the person it says it acts for: recorded with what it does, never a reason to permit it. */
     private Optional<Actor> onBehalf(RoutingContext context, Actor actor) {
         String person = context.request().getHeader(ON_BEHALF_OF);
@@ -255,6 +249,8 @@ public final class Routes {
     public void send(RoutingContext context, Problem problem) {
         if (problem.status() == 401 || problem.status() == 403) {
             denied(context, problem);
+        } else {
+            Attempts.refused(api.activity(), context, problem);
         }
         HttpServerResponse response = context.response();
         if (response.headWritten()) {
@@ -268,7 +264,7 @@ public final class Routes {
         }
         problem.headers().forEach(response::putHeader);
         switch (problem.status()) {
-            case 401 -> response.putHeader("WWW-Authenticate", challenges(context.request()));
+            case 401 -> response.putHeader("WWW-Authenticate", Sessions.challenges(context.request()));
             case 429, 503 -> response.putHeader("Retry-After", "1");
             default -> {
             }
@@ -283,6 +279,7 @@ public final class Routes {
 
     /** Logs a denial; {@link #send(RoutingContext, Problem)} does so by itself. */
     public void denied(RoutingContext context, Problem problem) {
+        Attempts.refused(api.activity(), context, problem);
         String who = context.request().remoteAddress().hostAddress()
                 + (authenticate(context.request()) instanceof Judgement.Known known
                         ? " (" + known.actor().id() + ")"
@@ -380,7 +377,7 @@ public final class Routes {
         }
     }
 
-    private static boolean isRead(RoutingContext context) {
+    static boolean isRead(RoutingContext context) {
         HttpMethod method = context.request().method();
         return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
     }

@@ -107,4 +107,11 @@ public final class Sessions {
         return Cookie.cookie(name(request), id).setPath("/").setHttpOnly(true).setSecure(https)
                 .setSameSite(CookieSameSite.LAX);
     }
+
+    /** Offered Basic, a browser keeps the answer from a page's script and opens its own password dialog. */
+    static List<String> challenges(HttpServerRequest request) {
+        return request.getHeader("X-Requested-With") == null
+                ? List.of("Bearer", "Basic realm=\"Althing\", charset=\"UTF-8\"")
+                : List.of("Bearer");
+    }
 }

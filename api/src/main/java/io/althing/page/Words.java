@@ -220,6 +220,7 @@ public final class Words {
             case Event.WebhookDeleted e -> Optional.of("webhook " + e.name() + " deleted");
             case Event.Backdated e -> Optional.of(e.model() + e.version().map(version -> " " + version).orElse("")
                     + " was created in another registry at " + e.createdAt());
+            case Event.OfNode e -> Optional.of(e.activity().words());
             case Event.FeaturesServed e -> Optional.of("feature set " + e.features() + " is served in "
                     + String.join(", ", e.regions().stream().map(Region::value).toList()));
             case Event.FeaturesWithdrawn e -> Optional.of("feature set " + e.features() + " withdrawn in "

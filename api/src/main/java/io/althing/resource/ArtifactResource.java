@@ -11,6 +11,7 @@ import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.http.Wire;
+import io.althing.registry.Activity;
 import io.althing.registry.Actor;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Sha256;
@@ -81,6 +82,9 @@ final class ArtifactResource implements Resource {
 
     private Future<?> put(Routes routes, RoutingContext context, Actor actor) {
         return transfers.receive(routes, context, actor, Optional.of(digest(context)))
+                .andThen(upload -> Optional.ofNullable(upload.result()).filter(Intake.Stored::fresh)
+                        .ifPresent(stored -> api.activity().note(Activity.Kind.ARTIFACT_UPLOADED,
+                                Optional.of(actor.id()), stored.digest().value())))
                 .onSuccess(stored -> done(context, stored.digest(), stored.fresh() ? 201 : 200));
     }
 

@@ -33,7 +33,7 @@ public final class Resources {
                 new HistoryResource(api, history),
                 new AuditResource(audit.search()), new AgentResource(agents, api.store()),
                 new ConsoleResource(api, audit.search(), agents),
-                new ArchiveResource(audit.archive()), new StateResource(api.store(), checkpoints),
+                new ArchiveResource(audit.archive()), new StateResource(api, checkpoints),
                 new ClusterResource(api, group.membership(), history), new ReplicaResource(api, group.replica()),
                 mlflow);
     }

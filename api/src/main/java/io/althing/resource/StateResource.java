@@ -5,12 +5,15 @@ import io.althing.audit.TreeReader;
 import io.althing.audit.note.SignedNote;
 import io.althing.checkpoint.CheckpointService;
 import io.althing.codec.RecordJson;
+import io.althing.http.ApiContext;
 import io.althing.http.IssuedToken;
 import io.althing.http.Problem;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.registry.Activity;
 import io.althing.registry.Actor;
+import io.althing.store.ActivityLog;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
 import io.althing.store.KeyValue;
@@ -28,6 +31,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +49,7 @@ public final class StateResource implements Resource {
     private static final int CHUNK = 1 << 16;
 
     private final RegistryStore store;
+    private final ActivityLog activity;
     private final CheckpointService checkpoints;
 
     /**
@@ -56,8 +61,9 @@ public final class StateResource implements Resource {
      */
     public record StateSeal(String checkpoint, List<String> proof, List<String> policies) {}
 
-    StateResource(RegistryStore store, CheckpointService checkpoints) {
-        this.store = store;
+    StateResource(ApiContext api, CheckpointService checkpoints) {
+        this.store = api.store();
+        this.activity = api.activity();
         this.checkpoints = checkpoints;
     }
 
@@ -74,14 +80,14 @@ public final class StateResource implements Resource {
         } else if (!List.of("local", "linearizable").contains(consistency)) {
             routes.send(context, Problems.invalidField("consistency", "must be linearizable or local"));
         } else {
-            var sent = CompletableFuture.runAsync(() -> send(context, consistency.equals("local")),
+            var sent = CompletableFuture.runAsync(() -> send(context, actor, consistency.equals("local")),
                     Thread.ofPlatform().daemon().name("backup")::start);
             Future.fromCompletionStage(sent, context.vertx().getOrCreateContext())
                     .onComplete(done -> context.response().end(), failure -> routes.fail(context, failure));
         }
     }
 
-    private void send(RoutingContext context, boolean local) {
+    private void send(RoutingContext context, Actor actor, boolean local) {
         Consistency consistency = local ? new Consistency.Local() : new Consistency.Linearizable(QUORUM);
         if (store.read(consistency, IssuedToken.of(context)::revokedIn).join().value()) {
             throw IssuedToken.refusal();
@@ -91,6 +97,8 @@ public final class StateResource implements Resource {
             HttpServerResponse response = context.response().setChunked(true)
                     .putHeader("Content-Type", "application/gzip").putHeader("Cache-Control", "no-store");
             if (context.request().method().equals(HttpMethod.GET)) {
+                activity.note(Activity.Kind.STATE_EXPORTED, Optional.of(actor.id()),
+                        "with " + StateImage.head(moment).size() + " audit entries");
                 try (var out = new DataOutputStream(
                         new BufferedOutputStream(new GZIPOutputStream(new Body(response), CHUNK), CHUNK))) {
                     StateImage.write(moment, store.audit(), out);

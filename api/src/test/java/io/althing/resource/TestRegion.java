@@ -25,6 +25,7 @@ import io.althing.search.AuditIndex;
 import io.althing.search.StateSubjects;
 import io.althing.security.Authenticator;
 import io.althing.security.ClusterTokens;
+import io.althing.store.ActivityLog;
 import io.althing.store.MemoryKeyValue;
 import io.althing.store.MemoryStore;
 import io.althing.store.Receipt;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
@@ -70,6 +72,7 @@ public final class TestRegion implements AutoCloseable {
     private final ArtifactStore artifacts;
     private final ApiServer server;
     private final CheckpointService checkpoints;
+    private final ActivityLog activity;
     private final FileCosignStore cosigned;
     private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Conformance conformance = new Conformance();
@@ -123,11 +126,13 @@ public final class TestRegion implements AutoCloseable {
         propose(Town.node(Town.AP), new Command.FormCluster(Town.genesis()));
         this.artifacts = artifacts;
         RegistryStore seen = view.apply(memory);
+        this.activity = new ActivityLog(seen, NODE, Town.EU, InstantSource.system(),
+                () -> UUID.randomUUID().toString());
         var api = new ApiContext(seen, Town.EU, NODE,
                 Authenticator.anyOf(List.of(authenticator(), new ClusterTokens(seen, InstantSource.system()), signOn)),
                 InstantSource.system(),
                 new Ulids(InstantSource.system(), new SplittableRandom(7)), new Wire(codecs.json()), settings,
-                ApiServer.newMeters());
+                ApiServer.newMeters(), activity);
         this.cosigned = FileCosignStore.create(data.resolve("cosigned"));
         this.checkpoints = new CheckpointService(Signers.alone(data, cosigned), seen);
         this.server = ApiServer.start(api,
@@ -227,5 +232,9 @@ public final class TestRegion implements AutoCloseable {
         } catch (IOException e) {
             throw new AssertionError(e);
         }
+    }
+
+    public ActivityLog activity() {
+        return activity;
     }
 }

@@ -3,7 +3,9 @@ package io.althing.node;
 import io.althing.audit.ColdStore;
 import io.althing.audit.DirectoryColdStore;
 import io.althing.raft.registry.JraftStore;
+import io.althing.registry.Activity;
 import io.althing.resource.Archive;
+import io.althing.store.ActivityLog;
 import io.althing.store.AuditArchive;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,9 +25,11 @@ final class ArchiveWatch implements Archive, AutoCloseable {
     private final ScheduledExecutorService thread = Executors
             .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("audit-archive").daemon(true).factory());
     private final JraftStore store;
+    private final ActivityLog activity;
     private final Optional<NodeConfig.Cold> cold;
 
-    private ArchiveWatch(JraftStore store, Optional<NodeConfig.Cold> cold) {
+    private ArchiveWatch(JraftStore store, Optional<NodeConfig.Cold> cold, ActivityLog activity) {
+        this.activity = activity;
         this.store = store;
         this.cold = cold;
     }
@@ -41,12 +45,12 @@ final class ArchiveWatch implements Archive, AutoCloseable {
      *
      * @throws ConfigException if entries were moved before and the configuration names no cold store
      */
-    static ArchiveWatch start(NodeConfig config, JraftStore store) throws ConfigException {
+    static ArchiveWatch start(NodeConfig config, JraftStore store, ActivityLog activity) throws ConfigException {
         if (store.coldEntries() > 0 && store.archive().isEmpty()) {
             throw new ConfigException("the oldest " + store.coldEntries()
                     + " audit entries were moved to a cold store: name it under audit.cold");
         }
-        var watch = new ArchiveWatch(store, config.audit().cold());
+        var watch = new ArchiveWatch(store, config.audit().cold(), activity);
         var unused = watch.thread.scheduleWithFixedDelay(
                 () -> watch.cold.ifPresentOrElse(place -> watch.moveOld(place.keep()), watch::warnOfMoved), 10, 60,
                 TimeUnit.SECONDS);
@@ -65,12 +69,14 @@ final class ArchiveWatch implements Archive, AutoCloseable {
     }
 
     private synchronized void moveOld(long keep) {
+        long before = store.coldEntries();
         try {
             archive().moveOn(keep, MOST_AT_ONCE);
         } catch (IOException | RuntimeException | Error e) {
             LOG.warn("audit entries could not be moved to the cold store, trying again in a minute: {}",
                     e.toString());
         }
+        noteMoved(before);
     }
 
     @Override
@@ -81,7 +87,19 @@ final class ArchiveWatch implements Archive, AutoCloseable {
 
     @Override
     public synchronized AuditArchive.Moved move(long keep, int most) throws IOException {
-        return archive().move(keep, most);
+        long before = store.coldEntries();
+        try {
+            return archive().move(keep, most);
+        } finally {
+            noteMoved(before);
+        }
+    }
+
+    private void noteMoved(long before) {
+        long after = store.coldEntries();
+        if (after > before) {
+            activity.note(Activity.Kind.ENTRIES_ARCHIVED, Optional.empty(), before + " to " + (after - 1));
+        }
     }
 
     private AuditArchive archive() throws IOException {

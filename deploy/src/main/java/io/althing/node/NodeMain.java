@@ -28,6 +28,7 @@ import io.althing.raft.RaftNode;
 import io.althing.raft.formation.StartRefused;
 import io.althing.raft.registry.JraftStore;
 import io.althing.raft.transport.TlsFiles;
+import io.althing.registry.Activity;
 import io.althing.registry.BuildTooOld;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
@@ -46,6 +47,7 @@ import io.althing.security.ClusterTokens;
 import io.althing.security.OpenId;
 import io.althing.security.TokenFile;
 import io.althing.security.TokenFileException;
+import io.althing.store.ActivityLog;
 import io.althing.store.Ed25519Check;
 import io.althing.store.KeyValueFault;
 import io.althing.web.Http;
@@ -189,6 +191,10 @@ public final class NodeMain implements AutoCloseable {
 
         var region = new Region(config.region());
         var reporter = new Confirmation.Reporter(region, new NodeId(config.node()));
+        var ids = new Ulids(clock, new SecureRandom());
+        var activity = new ActivityLog(store, new NodeId(config.node()), region, clock, ids);
+        closeStack.push(new ActivityWatch(raft, activity, checks));
+        artifacts.onSwept(digest -> activity.note(Activity.Kind.ARTIFACT_DELETED, Optional.empty(), digest.value()));
         closeStack.push(new ArtifactReplicator(store, artifacts, reporter, ArtifactReplicator.Plan.from(peers)));
         checks.every(ArtifactSweep.EVERY, "artifacts that nobody needs",
                 new ArtifactSweep(store, artifacts, reporter, clock));
@@ -205,7 +211,7 @@ public final class NodeMain implements AutoCloseable {
             callers.add(new OpenId(provider.settings(), http, clock));
         });
 
-        ArchiveWatch archive = closeStack.push(ArchiveWatch.start(config, raft));
+        ArchiveWatch archive = closeStack.push(ArchiveWatch.start(config, raft, activity));
         var search = closeStack.push(
                 new AuditIndex(store.audit(), new StateSubjects(store),
                         AuditIndexFiles.open(config.data().resolve("audit-index")),
@@ -222,9 +228,8 @@ public final class NodeMain implements AutoCloseable {
                 .description("How far this machine's clock is ahead of most nodes' (negative: behind); 0 up to 500 ms")
                 .strongReference(true).register(meters);
         var api = new ApiContext(store, region, new NodeId(config.node()), Authenticator.anyOf(callers), clock,
-                new Ulids(clock, new SecureRandom()), new Wire(codecs.json()),
-                settings(config),
-                meters);
+                ids, new Wire(codecs.json()),
+                settings(config), meters, activity);
         server = closeStack.push(ApiServer.start(api,
                 Resources.of(api,
                         new ArtifactServices(artifacts, Copies.ofMajority(peers, store),

@@ -195,6 +195,12 @@ public final class RaftNode<R> {
         return node == null ? Duration.ZERO : node.clocks().ahead();
     }
 
+    /** The log index of the newest snapshot that this node has taken or received; 0 without one. */
+    public long snapshotIndex() {
+        RunningNode<R> node = running.get();
+        return node == null ? 0 : node.snapshotIndex();
+    }
+
     /** Takes a snapshot of this node now; completes when it is on disk. */
     public CompletableFuture<Void> snapshotNow() {
         return with(node -> node.membership().snapshot());

@@ -386,4 +386,8 @@ final class RunningNode<R> {
     private Raft<R> raft() {
         return Objects.requireNonNull(raft.get(), "only used after start");
     }
+
+    long snapshotIndex() {
+        return view.snapshotIndex();
+    }
 }

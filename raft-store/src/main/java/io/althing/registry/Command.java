@@ -32,7 +32,8 @@ public sealed interface Command {
     /** What regions agree on before any rollout. */
     sealed interface OfPolicies extends Command {}
 
-    /** What holds up the rollouts of many models. */
+    sealed interface OfNodes extends Command permits RecordActivity {}
+
     sealed interface OfFreezes extends Command permits FreezeRollouts, UnfreezeRollouts {}
 
     /** The cluster's first act, at the {@link FeatureLevel} that the builds of all seeds know; at the first if none is given. */

@@ -307,6 +307,25 @@ public sealed interface Event {
     record Backdated(ModelName model, Optional<VersionId> version, Instant createdAt,
             Instant updatedAt) implements Event {}
 
+    /** What a node reports of itself. It changes no row. */
+    sealed interface OfNode extends Event {
+        Activity activity();
+    }
+
+    record AttemptsRefused(Activity activity) implements OfNode {}
+
+    record ArtifactUploaded(Activity activity) implements OfNode {}
+
+    record ArtifactDeleted(Activity activity) implements OfNode {}
+
+    record LeaderElected(Activity activity) implements OfNode {}
+
+    record SnapshotTaken(Activity activity) implements OfNode {}
+
+    record StateExported(Activity activity) implements OfNode {}
+
+    record EntriesArchived(Activity activity) implements OfNode {}
+
     record FeaturesServed(Dependency features, List<Region> regions, String by) implements Event {}
 
     record FeaturesWithdrawn(Dependency features, List<Region> regions, String reason) implements Event {}

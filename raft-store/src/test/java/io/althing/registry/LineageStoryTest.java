@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The promises of docs/LINEAGE.md. */
@@ -26,7 +27,7 @@ public class LineageStoryTest {
 
     private Town town = Town.serving();
 
-    /** A cluster in which every command about dependencies is given. */
+    /** A cluster in which every command about dependencies is given, and a node reports its activity. */
     public static Town told() {
         var story = new LineageStoryTest();
         story.ranker(V1);
@@ -35,6 +36,11 @@ public class LineageStoryTest {
         story.town.does(OPERATOR, new CatalogCommand.ServeFeatures(CLICKS, List.of()));
         story.withClicks();
         story.town.does(OPERATOR, new CatalogCommand.WithdrawFeatures(CLICKS, List.of(EU), ""));
+        story.town.does(Town.node(EU),
+                new RecordActivity(Stream
+                        .of(Activity.Kind.values()).map(kind -> new Activity(kind, Optional.of("olga"),
+                                Optional.of(DIGITS), "something", 2, Town.NOON, Town.NOON))
+                        .toList()));
         return story.town;
     }
 

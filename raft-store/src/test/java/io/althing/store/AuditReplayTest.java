@@ -46,6 +46,7 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AuditReplayTest {
@@ -284,6 +285,7 @@ class AuditReplayTest {
                 .flatMap(entry -> CODECS.entries().read(entry).events().stream())
                 .map(event -> event.getClass().getSimpleName()).collect(Collectors.toSet());
         Set<String> all = Arrays.stream(Event.class.getPermittedSubclasses())
+                .flatMap(type -> type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.<Class<?>>of(type))
                 .filter(type -> !Event.HOUSEKEEPING.contains(type)).map(Class::getSimpleName)
                 .collect(Collectors.toSet());
         assertThat(told).isEqualTo(all);

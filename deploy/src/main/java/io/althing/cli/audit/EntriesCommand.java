@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,8 +84,18 @@ final class EntriesCommand implements Callable<Integer> {
     private static void row(TextTable table, JsonNode item) {
         JsonNode entry = item.path("entry");
         String what = StreamSupport.stream(entry.path("events").spliterator(), false)
-                .map(event -> event.path("type").asText()).distinct().collect(Collectors.joining(", "));
+                .map(event -> event.path("type").asText() + activity(event.path("activity"))).distinct()
+                .collect(Collectors.joining(", "));
         table.row(item.path("auditIndex").asText(), entry.path("time").asText(),
                 entry.path("actor").path("id").asText(), entry.path("action").asText(), what);
+    }
+
+    private static String activity(JsonNode activity) {
+        return activity.isMissingNode()
+                ? ""
+                : Stream.of(activity.path("caller").asText(), activity.path("model").asText(),
+                        activity.path("what").asText(),
+                        activity.path("count").asLong() > 1 ? activity.path("count") + " times" : "")
+                        .filter(part -> !part.isEmpty()).collect(Collectors.joining(", ", " (", ")"));
     }
 }

@@ -37,11 +37,13 @@ public enum EntryField {
             Map.entry("region", REGION), Map.entry("regions", REGION), Map.entry("opener", REGION),
             Map.entry("scope", REGION), Map.entry("voters", REGION), Map.entry("changed", REGION),
             Map.entry("kept", REGION), Map.entry("conflicts", REGION), Map.entry("promotedIn", REGION),
-            Map.entry("promoted", VERSION), Map.entry("rollout", ROLLOUT));
+            Map.entry("promoted", VERSION), Map.entry("rollout", ROLLOUT), Map.entry("caller", ACTOR));
     /** Objects whose keys people choose, perhaps "model" or "canary": names of parameters, metrics and regions. */
     private static final Set<String> CHOSEN_KEYS = Set.of("parameters", "metrics", "files", "regionKeys");
     private static final Map<String, EntryField> ON_TOP = Map.of("action", ACTION, "requestId", REQUEST_ID);
     private static final Map<String, EntryField> OF_EVENT = Map.of("type", EVENT);
+    private static final Map<Json, Map<String, EntryField>> RENAMES = Map.of(Json.string("model-renamed"),
+            Map.of("type", EVENT, "to", MODEL), Json.string("version-renamed"), Map.of("type", EVENT, "to", VERSION));
     private static final Map<String, EntryField> OF_ACTOR = Map.of("id", ACTOR, "onBehalfOf", ACTOR);
 
     private final String label;
@@ -74,7 +76,10 @@ public enum EntryField {
             }
             if (object.fields().get("events") instanceof Json.JArray events) {
                 events.items().stream().filter(Json.JObject.class::isInstance)
-                        .forEach(event -> named((Json.JObject) event, OF_EVENT, found));
+                        .map(Json.JObject.class::cast)
+                        .forEach(event -> named(event,
+                                RENAMES.getOrDefault(event.fields().getOrDefault("type", Json.string("")), OF_EVENT),
+                                found));
             }
             walk(object, found);
         }

@@ -53,6 +53,8 @@ final class Evolution {
             case Event.VoterExcused e -> draft.update(Table.ROLLBACK_VOTES, e.rollbackVote().value(),
                     vote -> vote.without(e.region(), at.index()));
             case Event.AgentsHeard e -> draft.put(Table.AGENTS, e.agents().region().value(), e.agents());
+            case Event.OfNode e -> {
+            }
             case Event.AgentsChanged e -> {
             }
             case Event.RegionHeard e -> RegionEvolution.heard(draft, e.region());

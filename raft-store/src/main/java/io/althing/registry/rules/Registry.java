@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Activity;
 import io.althing.registry.Applied;
 import io.althing.registry.Blob;
 import io.althing.registry.Bounds;
@@ -9,6 +10,7 @@ import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
 import io.althing.registry.Proposal;
+import io.althing.registry.RecordActivity;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.SignatureCheck;
@@ -123,6 +125,8 @@ public final class Registry {
             case Command.OfCatalog c -> CatalogDecisions.decide(context, c);
             case Command.OfPolicies c -> PolicyDecisions.decide(context, c);
             case Command.OfPresence c -> RegionDecisions.decide(context, c);
+            case RecordActivity c ->
+                DecisionContext.accept(c.activities().stream().<Event>map(Activity::event).toList());
             case Command.OfFreezes c -> Freezes.decide(context, c);
             case Command.RequestRollout c -> RolloutRequests.request(context, c);
             case Command.ApproveRollout c -> Approvals.approve(context, c);
