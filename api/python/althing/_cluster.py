@@ -39,7 +39,9 @@ class Cluster:
         if self._token is not None:
             return _checked(self._token)
         if self._token_file is not None:
-            return _checked(read_text(self._token_file).strip().partition("\n")[0])
+            lines = [line.strip() for line in read_text(self._token_file).splitlines() if line.strip()]
+            tokens = [line for line in lines if line.split()[0] != "#"] or lines or [""]
+            return _checked(tokens[0])
         return self._listed("operator", "Client(token=...) or in ALTHING_TOKEN")
 
     def operations_token(self, given: str | None) -> str:

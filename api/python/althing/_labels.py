@@ -17,7 +17,10 @@ _LARGEST = 16 << 20
 def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | None) -> dict[str, int]:
     """Sends them once: an item that names a user could meet that user's next request the second time."""
     url = _address(cluster, agent)
-    body = _values.encode({"labels": [{"model": model, **item} for item in _items(labels)]})
+    items = [{"model": model, **item} for item in _items(labels)]
+    if any(item["model"] != model for item in items):
+        raise InvalidInput(f"a label names another model than {model}; drop the column or key 'model'")
+    body = _values.encode({"labels": items})
     if len(body) > _LARGEST:
         raise InvalidInput(f"these labels take {len(body) >> 20} MiB, and an agent takes 16 MiB; send fewer at a time")
     headers = {"Content-Type": "application/json", "Authorization": "Bearer " + cluster.operations_token(token)}

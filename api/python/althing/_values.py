@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -51,4 +52,6 @@ def texts(values: Mapping[str, Any]) -> dict[str, str]:
 def _text(value: Any) -> str:
     # as a Python float, NumPy's float32 0.95 would be 0.949999988079071
     single = getattr(value, "shape", None) == () and getattr(value, "dtype", None) == "float32"
-    return str(value if single else plain(value))
+    text = str(value if single else plain(sorted(value, key=str) if isinstance(value, (set, frozenset)) else value))
+    # a memory address would make each run's request another one
+    return text if isinstance(value, str) else re.sub(r" at 0x[0-9a-fA-F]+", "", text)

@@ -17,7 +17,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import althing
-from althing import _files
+from althing import _files, _values
 
 HOME = Path(os.environ["ALTHING_TARGET"]).parent
 ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
@@ -132,6 +132,14 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(1, self.client.send_labels(self.model, table, to=US["region"])["unknown"])
         del table.to_dicts
         self.assertRaises(althing.InvalidInput, self.client.send_labels, self.model, table, to=US["region"])
+
+    def test_a_label_cannot_name_another_model(self):
+        with self.assertRaisesRegex(althing.InvalidInput, "another model"):
+            self.client.send_labels("iris", [{"model": "logreg", "requestId": "1", "label": 1}], to=US["region"])
+
+    def test_parameters_are_the_same_in_every_run(self):
+        texts = _values.texts({"score": within, "words": {"b", "a"}})
+        self.assertEqual(texts, {"score": "<function within>", "words": "['a', 'b']"})
 
     def test_refusals_have_their_kinds(self):
         self.assertRaises(althing.NotFound, self.client.register, self.model, "v1", CLASSIFIER, examples=EXAMPLES)

@@ -5,21 +5,29 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The waits of a watched rollout that may last for days, and that none of its events announces. Any thread. */
 final class LongWaits {
-    private static final Set<String> RULES = Set.of("frozen", "window", "person", "failing");
+    private static final Set<String> RULES = Set.of("frozen", "window", "person", "failing", "dependency");
+    private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
-    private final Map<String, String> ruleByRegion = new HashMap<>();
+    private Set<String> told = Set.of();
 
-    /** A line for each one that has begun since the rollout was last read. */
+    /** A line for each one that has begun or changed since the rollout was last read. */
     synchronized List<String> begun(JsonNode whole) {
-        Map<String, String> before = Map.copyOf(ruleByRegion);
-        JsonNode waits = whole.path("waits");
-        ruleByRegion.clear();
-        waits.properties().forEach(wait -> ruleByRegion.put(wait.getKey(), Views.text(wait.getValue(), "rule")));
-        return ruleByRegion.entrySet().stream()
-                .filter(now -> RULES.contains(now.getValue()) && !now.getValue().equals(before.get(now.getKey())))
-                .map(now -> Views.text(waits.path(now.getKey()), "detail")).sorted().toList();
+        Map<String, String> steps = new HashMap<>();
+        whole.path("parts").forEach(part -> steps.put(Views.text(part, "region"), Views.text(part, "step")));
+        Map<String, String> lines = new HashMap<>();
+        whole.path("waits").propertyStream().filter(wait -> RULES.contains(Views.text(wait.getValue(), "rule")))
+                .forEach(wait -> {
+                    String detail = Views.text(wait.getValue(), "detail");
+                    lines.put(wait.getKey() + " " + steps.get(wait.getKey()) + " "
+                            + COUNTDOWN.matcher(detail).replaceAll(""), detail);
+                });
+        Set<String> before = told;
+        told = Set.copyOf(lines.keySet());
+        lines.keySet().removeAll(before);
+        return lines.values().stream().sorted().toList();
     }
 }

@@ -41,7 +41,7 @@ public final class Questions {
         String left = of(state, place.part()).flatMap(Question::measuresUntil).map(until -> until - Silence.now(state))
                 .filter(millis -> millis > 0 && !frozen)
                 .map(millis -> ", for " + Math.ceilDiv(millis, 1000)
-                        + " s more before it asks again; to keep it all the same: althing rollout resume "
+                        + " s more before it asks again; to keep it then all the same: althing rollout resume "
                         + place.rollout().id() + " --without-evidence --reason TEXT")
                 .orElse("");
         return StepGates.wait(StepGates.FAILING, place.part().region() + " has seen " + place.rollout().version()
