@@ -17,6 +17,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.rules.Dependencies;
 import io.althing.store.Receipt;
 import io.vertx.core.Future;
 import java.util.List;
@@ -54,7 +55,12 @@ final class ModelResource implements Resource {
 
     private Future<Answer> serving(Call call) {
         String prefix = call.path("model", ModelName::new) + "/";
-        return Pages.of(call, Table.TARGETS, prefix, (state, target) -> true, ModelResource::target);
+        return Pages.completed(call, Table.TARGETS, prefix,
+                state -> target -> Map.entry(target, Dependencies.unmet(state, target)),
+                (wire, found) -> found.getValue().isEmpty()
+                        ? target(wire, found.getKey())
+                        : Wire.with(target(wire, found.getKey()), "unmet",
+                                Json.array(found.getValue().stream().map(Json::string).toList())));
     }
 
     /** A target with whether its region has confirmed it. */

@@ -53,6 +53,8 @@ final class DocumentShapes {
         requests(records, all);
         JsonObject confirmed = records.object(ServingTarget.class, NONE, NONE);
         with(confirmed, "confirmed", new JsonObject().put("type", "boolean"));
+        confirmed.getJsonObject("properties").put("unmet",
+                new JsonObject().put("type", "array").put("items", new JsonObject().put("type", "string")));
         all.put("ServingTargetStatus", confirmed);
         JsonObject region = records.object(RegionRecord.class, NONE, NONE);
         with(region, "serving", items("ServingTargetStatus"));

@@ -48,6 +48,7 @@ final class Views {
                 orDash(text(s.path("canary"), "version")),
                 share(s.path("canary")), actual(s)));
         table.print(out, "no region serves it");
+        whole.path("serving").forEach(s -> s.path("unmet").forEach(lack -> out.println("warning: " + lack.asText())));
         CatalogViews.versions(JsonNodes.object().set("items", whole.path("versions")), CatalogViews.NO_VERSIONS, out);
     }
 
