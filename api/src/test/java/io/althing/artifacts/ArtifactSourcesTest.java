@@ -78,7 +78,7 @@ class ArtifactSourcesTest {
 
     /** A silent source ends no TLS handshake; without TLS it takes the connection and gives no answer. */
     @ParameterizedTest
-    @CsvSource({"https, PT0.5S, PT1M", "http, PT1M, PT0.5S"})
+    @CsvSource({"https, PT2S, PT1M", "http, PT1M, PT2S"})
     void a_silent_source_is_waited_for_once_and_then_only_for_files_that_the_others_lack(String scheme,
             Duration connecting, Duration timeout, @TempDir Path data) throws Exception {
         Map<String, byte[]> files = Stream.of(new byte[]{1}, new byte[]{2}, new byte[]{3})

@@ -58,7 +58,12 @@ public final class S3Folder implements AutoCloseable {
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(settings -> settings.chunkedEncodingEnabled(false));
         endpoint.ifPresent(url -> client.endpointOverride(url).forcePathStyle(true));
-        s3 = ask(client::build);
+        try {
+            s3 = ask(client::build);
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw new IOException(this + ": the files in ~/.aws or the AWS variables cannot be used: " + e.getMessage(),
+                    e);
+        }
     }
 
     /** The sizes of a folder's objects in bytes, by their names within it. */

@@ -108,6 +108,14 @@ final class MachineChange {
         }
     }
 
+    /** A new region's node begins with the settings of another region's. */
+    void noteStorage(JsonNode artifacts) {
+        if (artifacts.hasNonNull("s3") || artifacts.hasNonNull("pricePerGibMonth")) {
+            notes.add("node.json has another region's bucket or price under 'artifacts'; give " + member.region()
+                    + " its own before its node starts");
+        }
+    }
+
     private static Stream<String> differing(JsonNode settings, JsonNode defaults) {
         return settings.propertyStream()
                 .filter(field -> !field.getValue().isNull() && !field.getValue().equals(defaults.get(field.getKey())))

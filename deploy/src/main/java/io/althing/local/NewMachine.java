@@ -189,6 +189,7 @@ public final class NewMachine {
         secret("token-digests.json", TokenFileFormat.write(Stream.concat(people, own).toList()).strip());
         node.put("tokens", "token-digests.json");
         agent(usualAgent(member, node), home.key(member.region().value()), Optional.of(policy));
+        change.noteStorage(node.path("artifacts"));
         if (Files.exists(template.resolve("agent.json"))) {
             change.noteOtherSettings(template.resolve("agent.json"), settings("agent.json"),
                     usualAgent(former, settings("node.json")));

@@ -21,18 +21,14 @@ final class NodeArtifacts {
 
     private NodeArtifacts() {}
 
-    static ArtifactStore open(NodeConfig config, CloseStack closeStack) throws IOException {
+    static ArtifactStore open(NodeConfig config, CloseStack closeStack) throws IOException, ConfigException {
         Path directory = config.data().resolve("artifacts");
         var store = new ArtifactStore(directory,
                 new ArtifactStore.Limits(config.storage().maxBytes().orElse(ArtifactStore.Limits.USUAL_MAX_BYTES),
                         DiskRoom.reserve(config.data().toFile().getTotalSpace()) + DiskReserve.BYTES));
         if (config.storage().s3().isPresent()) {
             NodeConfig.S3 s3 = config.storage().s3().get();
-            var bucket = new S3Bucket(
-                    closeStack.push(
-                            new S3Folder(s3.url(), s3.endpoint(), S3Client.builder().region(Region.of(s3.region())),
-                                    "artifacts.s3 in node.json, and the node's AWS credentials")),
-                    folder(directory, config.node()));
+            var bucket = new S3Bucket(closeStack.push(connect(s3)), folder(directory, config.node()));
             LOG.info("Artifacts are stored in {}", bucket);
             closeStack.push(
                     store.moveTo(bucket, s3.cacheBytes().orElse(USUAL_CACHE_BYTES), InstantSource.system()).start());
@@ -45,12 +41,26 @@ final class NodeArtifacts {
         return store;
     }
 
+    private static S3Folder connect(NodeConfig.S3 s3) throws ConfigException {
+        try {
+            return new S3Folder(s3.url(), s3.endpoint(), S3Client.builder().region(Region.of(s3.region())),
+                    "artifacts.s3 in node.json, and the node's AWS credentials");
+        } catch (IOException e) {
+            throw new ConfigException("field 'artifacts.s3': " + e.getMessage(), e);
+        }
+    }
+
     /** It belongs to the data directory, so that a restored cluster with the same configuration deletes no object of the original. */
-    static String folder(Path directory, String node) throws IOException {
+    static String folder(Path directory, String node) throws IOException, ConfigException {
         Path file = directory.resolve("bucket-folder");
         if (!Files.exists(file)) {
             DurableFiles.replace(file, (node + "-" + UUID.randomUUID()).getBytes(StandardCharsets.UTF_8));
         }
-        return Files.readString(file).strip();
+        String name = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
+        if (!name.matches("[\\w.-]+")) {
+            throw new ConfigException(file
+                    + " names no folder of the bucket. Write the name from this node's log into it, or delete the file to begin a new folder");
+        }
+        return name;
     }
 }

@@ -11,7 +11,6 @@ import io.althing.local.Processes;
 import io.althing.registry.Sha256;
 import io.althing.relay.Relay;
 import io.althing.web.FreePorts;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -53,7 +52,7 @@ class S3ArtifactsTest {
     private final BucketTier tier;
     private Instant now = Instant.now();
 
-    S3ArtifactsTest(@TempDir Path data) throws IOException {
+    S3ArtifactsTest(@TempDir Path data) throws Exception {
         this.data = data;
         store = new ArtifactStore(data, ArtifactStore.Limits.leaving(0));
         bucket = new S3Bucket(s3, NodeArtifacts.folder(data, "eu-1"));
@@ -83,7 +82,7 @@ class S3ArtifactsTest {
         }
     }
 
-    private static S3Folder connect(int port) throws IOException {
+    private static S3Folder connect(int port) throws Exception {
         return new S3Folder("s3://models/town", Optional.of(URI.create("http://127.0.0.1:" + port)),
                 S3Client.builder().region(Region.US_EAST_1)
                         .credentialsProvider(StaticCredentialsProvider
@@ -91,7 +90,7 @@ class S3ArtifactsTest {
                 "the line");
     }
 
-    private Sha256 put(int size) throws IOException {
+    private Sha256 put(int size) throws Exception {
         byte[] bytes = new byte[size];
         new SplittableRandom(size).nextBytes(bytes);
         try (Upload upload = store.begin(Sha256.of(bytes), size)) {
@@ -100,13 +99,13 @@ class S3ArtifactsTest {
         }
     }
 
-    private void hoursPass() throws IOException {
+    private void hoursPass() throws Exception {
         now = now.plus(Duration.ofHours(2));
         tier.tidy();
     }
 
     @Test
-    void what_was_not_used_lately_leaves_the_disk_and_comes_back_when_it_is_read() throws IOException {
+    void what_was_not_used_lately_leaves_the_disk_and_comes_back_when_it_is_read() throws Exception {
         Sha256 small = put(CACHE);
         Sha256 empty = put(0);
         Sha256 inParts = put(17 << 20);
@@ -124,7 +123,7 @@ class S3ArtifactsTest {
     }
 
     @Test
-    void while_the_bucket_is_away_a_node_starts_and_keeps_new_files_on_its_disk() throws IOException {
+    void while_the_bucket_is_away_a_node_starts_and_keeps_new_files_on_its_disk() throws Exception {
         Sha256 moved = put(1000);
         hoursPass();
         line.cut();
@@ -143,7 +142,7 @@ class S3ArtifactsTest {
     }
 
     @Test
-    void an_object_that_is_deleted_or_changed_counts_as_lacking_until_it_is_stored_again() throws IOException {
+    void an_object_that_is_deleted_or_changed_counts_as_lacking_until_it_is_stored_again() throws Exception {
         Sha256 deleted = put(1000);
         Sha256 changed = put(2000);
         hoursPass();
@@ -160,7 +159,7 @@ class S3ArtifactsTest {
 
     @Test
     void the_sweep_deletes_objects_but_none_that_came_again_or_belongs_to_another_data_directory(@TempDir Path restored)
-            throws IOException {
+            throws Exception {
         Sha256 named = put(1000);
         Sha256 again = put(2000);
         put(3000);

@@ -7,6 +7,8 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.web.Http;
 import io.althing.web.SharedSecret;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -114,7 +116,8 @@ public final class MoveCommands {
     }
 
     private static Server stock(String address) {
-        if (!address.matches("https?://([A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?(/[\\w./~-]*)?")) {
+        if (!address.matches("https?://([A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?(/[\\w./~-]*)?")
+                || !hasHostAndPort(address)) {
             throw UserError.usage(
                     "give the server's address without a login or a query, such as http://mlflow:5000; a host's name has no _");
         }
@@ -123,6 +126,14 @@ public final class MoveCommands {
                 .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
                 .or(() -> variable("TOKEN").map(token -> SharedSecret.of(token).bearer()));
         return new Server(address.replaceFirst("/+$", ""), Http.client(), () -> authorization);
+    }
+
+    private static boolean hasHostAndPort(String address) {
+        try {
+            return new URI(address).parseServerAuthority().getPort() <= 65_535;
+        } catch (URISyntaxException e) {
+            return false;
+        }
     }
 
     private static Optional<String> variable(String name) {

@@ -46,7 +46,7 @@ public final class KillLeader implements DemoStep {
             killedAt = Instant.now();
             node.kill();
             context.console()
-                    .say("killed the leader, the " + node.name() + " (process " + node.pid() + "), after " + load.size()
+                    .say("killed the leader, " + node.name() + " (process " + node.pid() + "), after " + load.size()
                             + " acknowledged writes");
             int acknowledged = load.size();
             context.cluster().await().until("writes to go on", PATIENCE, () -> load.size() >= acknowledged + AFTER);
