@@ -201,6 +201,9 @@ public final class Words {
             case Event.ArtifactsForgotten e ->
                 Optional.of(e.region() + " no longer holds the files of " + e.model() + " " + e.version());
             case Event.AliasDeleted e -> Optional.empty();
+            case Event.SegmentCreated e -> Optional.of("segment " + e.name() + " of " + e.model() + " created for "
+                    + e.attribute() + "=" + String.join(",", e.values()));
+            case Event.SegmentDeleted e -> Optional.of("segment " + e.name() + " of " + e.model() + " deleted");
             case Event.ModelTitled e -> Optional.of("model " + e.model() + " is called " + e.title());
             case Event.ModelEdited e -> Optional.of("model " + e.model() + " edited"
                     + e.owner().map(owner -> "; its owner is " + owner).orElse(""));

@@ -177,7 +177,7 @@ final class RegionResource implements Resource {
         return new RegionView(view.region(), view.clusterId(), index, view.agreedMillis(), view.policySet(),
                 view.targets(),
                 view.rollouts(), view.rollbackVotes(), view.candidate(), view.proposed(), view.file(), view.global(),
-                view.back(), view.reports());
+                view.back(), view.reports(), view.segments());
     }
 
     private static Future<Answer> report(Call call, Command command, String key) {

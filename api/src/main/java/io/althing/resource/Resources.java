@@ -28,7 +28,7 @@ public final class Resources {
                 new ReceiptResource(api, checkpoints), new MetricsResource(api), new DocsResource(),
                 new HealthResource(api),
                 new ModelResource(api), new VersionResource(), new AliasResource(), new RegionResource(api),
-                new TokenResource(api), new FreezeResource(api), new FeatureSetResource(),
+                new TokenResource(api), new FreezeResource(api), new SegmentResource(), new FeatureSetResource(),
                 new PolicyResource(), new RolloutResource(), new RollbackVoteResource(),
                 new HistoryResource(api, history),
                 new AuditResource(audit.search()), new AgentResource(agents, api.store()),

@@ -89,6 +89,7 @@ final class DocumentShapes {
                 records.object(Command.RegisterVersion.class, Set.of("model"), Set.of("description", "lineage")));
         all.put("ConfirmArtifactsRequest",
                 records.object(Command.ConfirmArtifacts.class, Set.of("model", "version"), NONE));
+        all.put("CreateSegmentRequest", records.object(CatalogCommand.CreateSegment.class, Set.of("model"), NONE));
         all.put("MoveAliasRequest", records.object(Command.MoveAlias.class, Set.of("model", "alias"), NONE));
         all.put("RollbackModelRequest", records.object(Command.RollbackModel.class, Set.of("model"), NONE));
         all.put("StopServingRequest", records.object(Command.StopServing.class, Set.of("model"), NONE));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Commands that describe, rename and delete models and versions, and that keep uploaded files and webhooks. None changes what a region serves. */
+/** Commands that describe, rename and delete models and versions, and that keep uploaded files, webhooks and segments. None gives a version to users. */
 public sealed interface CatalogCommand extends Command.OfCatalog {
     /** The most characters of a description, and of a model's tag. */
     int TEXT = 5000;
@@ -134,4 +134,18 @@ public sealed interface CatalogCommand extends Command.OfCatalog {
 
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE, since = FeatureLevel.CATALOG)
     record DeleteWebhook(String id) implements CatalogCommand {}
+
+    /** A command about a {@link Segment}; it holds for every region. */
+    sealed interface OfSegment extends CatalogCommand, OnModel {
+        String name();
+    }
+
+    /** The segment's model must exist and be served nowhere, so users reach it only by a later rollout. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.GROWS, since = FeatureLevel.LINEAGE)
+    record CreateSegment(ModelName model, String name, String attribute,
+            @MaxSize(100) List<String> values) implements OfSegment {}
+
+    /** Also stops the segment's model, which keeps its versions. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.LINEAGE)
+    record DeleteSegment(ModelName model, String name) implements OfSegment {}
 }

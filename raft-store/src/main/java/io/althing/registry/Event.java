@@ -97,6 +97,10 @@ public sealed interface Event {
 
     record AliasDeleted(ModelName model, AliasName alias) implements Event {}
 
+    record SegmentCreated(ModelName model, String name, String attribute, List<String> values) implements Event {}
+
+    record SegmentDeleted(ModelName model, String name) implements Event {}
+
     /**
      * @param digest of the policy itself, by which policy sets name it
      * @param file digest of the text it was read from

@@ -213,7 +213,7 @@ class AuditReplayTest {
         return List.of(aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
                 policiesRefusedAndPausesPassed(), aVersionThatCannotBeLoadedAndOneThatFailedAndServesAgain(),
                 aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo(), aRestore(),
-                aFreezeAndTwoAnswers(), LineageStoryTest.told(), CatalogStory.told());
+                aFreezeAndTwoAnswers(), LineageStoryTest.told(), CatalogStory.told(), SegmentStory.told());
     }
 
     private static Town aFreezeAndTwoAnswers() {

@@ -48,6 +48,8 @@ final class CatalogDecisions {
                 withVersion(context, c.model(), c.version(), version -> Removals.rename(context, c));
             case CatalogCommand.DeleteVersion c ->
                 withVersion(context, c.model(), c.version(), version -> Removals.delete(context, c));
+            case CatalogCommand.CreateSegment c -> withModel(context, c.model(), model -> Segments.create(context, c));
+            case CatalogCommand.DeleteSegment c -> Segments.delete(context, c);
             case CatalogCommand.PutWebhook c -> Subscriptions.put(context, c);
             case CatalogCommand.DeleteWebhook c -> Subscriptions.delete(context, c);
             case CatalogCommand.Backdate c -> withModel(context, c.model(), model -> backdate(context, c));

@@ -11,6 +11,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -26,7 +27,7 @@ final class EmergencyRollback {
     /**
      * Where the version is, of the regions asked for.
      *
-     * @param back targets that name it, of regions that have somewhere else to go
+     * @param back targets that name it, of regions that have somewhere else to go; a segment's users always have the main model
      * @param stuck targets that name it, of regions that have not
      * @param joining regions to which its rollout would still bring it
      * @param leaving regions that it leaves in steps
@@ -72,8 +73,9 @@ final class EmergencyRollback {
                                         : UnnamedVersion.onlyElsewhere(context, command, version)))
                 .or(() -> command.to().flatMap(to -> unfitGoal(context, model, sent, version, to)))
                 .or(() -> reach.regions().isEmpty() && sent.isEmpty() && !returns(context.state(), command, version)
-                        ? Optional.of(nowhere(context.state(), command, version, reach.stuck()))
-                        : Optional.empty())
+                        && SegmentRollbacks.regions(context.state(), command, version).isEmpty()
+                                ? Optional.of(nowhere(context.state(), command, version, reach.stuck()))
+                                : Optional.empty())
                 .or(() -> UnnamedVersion.afterAnother(context, command, version))
                 .orElseGet(() -> takenBack(context, command, version, reach));
     }
@@ -83,7 +85,8 @@ final class EmergencyRollback {
                 .filter(t -> t.names(version)).toList();
         List<Region> ahead = ahead(state, command, version, serving).stream().map(RegionRollout::region).toList();
         List<ServingTarget> back = serving.stream().filter(t -> command.to().isPresent() || ahead.contains(t.region())
-                || WayBack.orCanary(state, t, version).isPresent()).toList();
+                || WayBack.orCanary(state, t, version).isPresent() || Segment.heldBy(state, t.model()).isPresent())
+                .toList();
         List<ServingTarget> stuck = serving.stream().filter(t -> !back.contains(t)).toList();
         List<Rollout> own = own(state, command.model(), version);
         return new Reach(back, stuck,
@@ -246,6 +249,7 @@ final class EmergencyRollback {
         }
         List<Region> rid = Stream
                 .of(reach.regions().stream(), lingering(context, command, version),
+                        SegmentRollbacks.regions(context.state(), command, version).stream(),
                         returning(context.state(), command, version)
                                 .filter(r -> !everywhere || reach.regions().isEmpty()))
                 .flatMap(regions -> regions).distinct().sorted().toList();

@@ -106,6 +106,8 @@ final class Evolution {
             case Event.VersionQuarantined e -> version(draft, e.model(), e.version(),
                     v -> v.quarantined(e.why(), at.index()));
             case Event.VersionCleared e -> version(draft, e.model(), e.version(), v -> v.cleared(at.index()));
+            case Event.SegmentCreated e -> Segments.created(draft, e, at);
+            case Event.SegmentDeleted e -> draft.delete(Table.SEGMENTS, Table.key(e.model(), e.name()));
             case Event.AliasMoved e -> draft.put(Table.ALIASES, Table.key(e.model(), e.alias()),
                     new Alias(e.model(), e.alias(), e.version(), at.index()));
             case Event.AliasDeleted e -> draft.delete(Table.ALIASES, Table.key(e.model(), e.alias()));

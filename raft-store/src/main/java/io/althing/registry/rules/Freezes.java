@@ -14,6 +14,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.Table;
 import io.althing.registry.UnfreezeRollouts;
 import java.time.Duration;
@@ -146,9 +147,15 @@ final class Freezes {
     static Optional<Freeze> holding(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
         boolean moves = part.compares() || (part.open() && !part.previous().equals(Optional.of(rollout.version())));
         return moves
-                ? Freeze.active(state, at).stream().filter(freeze -> freeze.covers(rollout.model(), part.region()))
+                ? Freeze.active(state, at).stream().filter(freeze -> !covered(state, freeze, rollout, part).isEmpty())
                         .max(Comparator.comparing(Freeze::until))
                 : Optional.empty();
+    }
+
+    /** A segment is also frozen with its main model. */
+    private static List<String> covered(RegistryState state, Freeze freeze, Rollout rollout, RegionRollout part) {
+        return Stream.of(Segment.mainModel(state, rollout.model()), rollout.model()).distinct()
+                .filter(model -> freeze.covers(model, part.region())).map(ModelName::value).toList();
     }
 
     static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
@@ -156,7 +163,7 @@ final class Freezes {
                 + " is frozen until " + freeze.until() + " by " + freeze.by() + " ("
                 + DecisionContext.brief(freeze.reason(), LONGEST_REASON)
                 + "); to lift that for this model: althing unfreeze "
-                + freeze.id() + " --models " + rollout.model()));
+                + freeze.id() + " --models " + String.join(",", covered(state, freeze, rollout, part))));
     }
 
     /** Why the model's next rollout may not begin: it would end a monitoring, and so move the users of its holdback. */

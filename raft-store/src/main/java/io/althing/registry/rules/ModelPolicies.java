@@ -8,6 +8,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.Table;
 import io.althing.registry.Tag;
 import java.util.List;
@@ -49,7 +50,7 @@ public final class ModelPolicies {
                 ? active.regions().stream()
                 : Regions.all(state).stream().map(region -> Policies.region(state, active.policySet(), region));
         return files.filter(all -> !all.forModels().isEmpty()).filter(all -> {
-            RegionPolicy.Gates now = at(all, choice(state, all, model)).gates();
+            RegionPolicy.Gates now = at(all, choice(all, model, other -> tag(state, model, other))).gates();
             RegionPolicy.Gates then = at(all,
                     choice(all, model, other -> other.equals(key) ? value : tag(state, model, other))).gates();
             return laxer(then, now);
@@ -73,9 +74,10 @@ public final class ModelPolicies {
         return choice == 0 || choice > all.forModels().size() ? all : all.forModels().get(choice - 1);
     }
 
-    /** Its number: 0 for the one for all models, others from 1 in the order of the file. */
+    /** Its number: 0 for the one for all models, others from 1 in the order of the file. A segment's model has the policy of its main model. */
     static int choice(RegistryState state, RegionPolicy all, ModelName model) {
-        return choice(all, model, key -> tag(state, model, key));
+        ModelName main = Segment.mainModel(state, model);
+        return choice(all, main, key -> tag(state, main, key));
     }
 
     private static int choice(RegionPolicy all, ModelName model, Function<String, Optional<String>> tags) {

@@ -20,6 +20,8 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -44,17 +46,19 @@ import java.util.TreeMap;
  * @param file the region's policy file as last proposed
  * @param back which version each model would go back to if the one served now were taken back
  * @param reports what the registry has heard of the region; empty while the cluster takes no such reports
+ * @param segments those whose models have a target in the region, in the order in which a gateway tries them
  */
 public record RegionView(Region region, String clusterId, long index, long agreedMillis, long policySet,
         List<ServingTarget> targets, List<Part> rollouts, List<RollbackVoteView> rollbackVotes,
         Optional<PolicySet> candidate,
         List<RegionPolicy> proposed, Optional<RegionPolicyFile> file, GlobalPolicy global,
-        SortedMap<ModelName, VersionId> back, Optional<Reports> reports) {
+        SortedMap<ModelName, VersionId> back, Optional<Reports> reports, List<SegmentView> segments) {
     public RegionView {
         targets = List.copyOf(targets);
         rollouts = List.copyOf(rollouts);
         rollbackVotes = List.copyOf(rollbackVotes);
         proposed = List.copyOf(proposed);
+        segments = List.copyOf(segments);
         back = Collections.unmodifiableSortedMap(new TreeMap<>(back));
     }
 
@@ -64,8 +68,11 @@ public record RegionView(Region region, String clusterId, long index, long agree
             Optional<PolicySet> candidate, List<RegionPolicy> proposed, Optional<RegionPolicyFile> file,
             GlobalPolicy global, SortedMap<ModelName, VersionId> back) {
         this(region, clusterId, index, agreedMillis, policySet, targets, rollouts, rollbackVotes, candidate, proposed,
-                file, global, back, Optional.empty());
+                file, global, back, Optional.empty(), List.of());
     }
+
+    /** @param sharedCanary the main model's rollout whose canary has files that the segment serves in the region */
+    public record SegmentView(Segment segment, Optional<RolloutId> sharedCanary) {}
 
     /**
      * @param heartbeat a name for the heartbeat that is due
@@ -143,7 +150,15 @@ public record RegionView(Region region, String clusterId, long index, long agree
                         ? Optional.empty()
                         : Optional.of(new Reports(Silence.heartbeatDue(state, region),
                                 state.all(Table.REPORTED_JOURNALS, region + "/"),
-                                state.get(Table.AGENTS, region.value()))));
+                                state.get(Table.AGENTS, region.value()))),
+                segments(state, targets));
+    }
+
+    private static List<SegmentView> segments(RegistryState state, List<ServingTarget> targets) {
+        return targets.stream().flatMap(target -> Segment.heldBy(state, target.model())
+                .map(segment -> new SegmentView(segment,
+                        SegmentRollbacks.sharedCanary(state, segment, target.region())))
+                .stream()).toList();
     }
 
     private static SortedMap<ModelName, VersionId> back(RegistryState state, List<ServingTarget> targets) {

@@ -115,7 +115,7 @@ public final class Registry {
     }
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
-        return GovernedAlias.after(context, RolloutEnd.after(context, outcome));
+        return GovernedAlias.after(context, SegmentRollbacks.after(context, RolloutEnd.after(context, outcome)));
     }
 
     private static Outcome dispatch(DecisionContext context, Command command) {

@@ -144,6 +144,10 @@ public final class Removals {
 
     /** Why the model cannot be deleted or renamed now, for people. */
     public static Optional<String> use(RegistryState state, ModelName model) {
+        return Segments.use(state, model).or(() -> service(state, model));
+    }
+
+    private static Optional<String> service(RegistryState state, ModelName model) {
         List<ServingTarget> targets = state.all(Table.TARGETS, model + "/").stream()
                 .filter(target -> held(state, target).findAny().isPresent()).toList();
         String regions = RolloutEnd.names(targets.stream().map(ServingTarget::region).toList());

@@ -89,6 +89,7 @@ final class RolloutRequests {
         Rollout.Kind kind = served.isEmpty() ? Rollout.Kind.INITIAL : Rollout.Kind.CANARY;
         return refusal(next, command, version, kind)
                 .or(() -> alreadyServed(command, scope, served))
+                .or(() -> Segments.unfit(next.state(), version, scope, command.reason()))
                 .or(() -> next.follows(FeatureLevel.CATALOG)
                         ? served.stream().flatMap(target -> breaking(next.state(), version, target).stream())
                                 .findFirst()

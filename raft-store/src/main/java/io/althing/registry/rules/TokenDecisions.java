@@ -14,6 +14,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.Table;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -72,11 +73,29 @@ final class TokenDecisions {
 
     /** Why the limits of a caller's roles forbid the command; empty if they do not. */
     static Optional<Rejection> beyondLimits(RegistryState state, Actor actor, Command command) {
-        Optional<String> beyond = actor.limits().flatMap(limits -> within(state, limits, command)
-                ? Reach.of(state, command).filter(reach -> !limits.include(reach.regions())).map(Reach::why)
-                : Optional.of(instead(state, limits, command)));
+        Optional<String> beyond = actor.limits()
+                .flatMap(limits -> beyondSegment(state, limits, command).or(() -> within(state, limits, command)
+                        ? Reach.of(state, command).filter(reach -> !limits.include(reach.regions())).map(Reach::why)
+                        : Optional.of(instead(state, limits, command))));
         return beyond.map(why -> new Rejection.NotPermitted(actor.id(), command.getClass().getSimpleName(),
                 "the roles of '" + actor.id() + "' hold for " + actor.limits().orElseThrow().words() + " only" + why));
+    }
+
+    /** What the refusal ends with if the command is about a segment, and the limits leave out one of its two models. */
+    private static Optional<String> beyondSegment(RegistryState state, Actor.Limits limits, Command command) {
+        if (command instanceof CatalogCommand.OfSegment c) {
+            var needed = new Actor.Limits(List.of(c.model().value(), c.model() + "." + c.name()), List.of());
+            return Optional.of("; this segment needs roles for " + needed.words() + " in every region")
+                    .filter(why -> !limits.contain(needed));
+        }
+        Optional<ModelName> model = switch (command) {
+            case CommandScope.OnModel on -> Optional.of(on.model());
+            case CommandScope.OnRollout on -> state.get(Table.ROLLOUTS, on.rollout().value()).map(Rollout::model);
+            default -> Optional.empty();
+        };
+        return model.flatMap(own -> Segment.heldBy(state, own)).filter(segment -> !limits.include(segment.model()))
+                .map(segment -> "; " + segment.servedBy() + " answers users of " + segment.model()
+                        + ", so it needs roles for both");
     }
 
     /** What the refusal ends with if only the regions are beyond the limits: which they are, and what the caller can do in their own. */

@@ -1,0 +1,146 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Applied;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.InterfaceChange;
+import io.althing.registry.IoSchema;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Outcome;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
+import io.althing.registry.Segment;
+import io.althing.registry.Served;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Creating and deleting segments, and which versions a segment may get. */
+final class Segments {
+    /** Of one model: a rollback of it and of all its segments must fit into one audit entry. */
+    private static final int MOST = 8;
+
+    private Segments() {}
+
+    static Outcome create(DecisionContext context, CatalogCommand.CreateSegment command) {
+        return Segment.fault(command).map(DecisionContext::refuse).or(() -> refusal(context.state(), command))
+                .orElseGet(() -> DecisionContext.accept(new Event.SegmentCreated(command.model(), command.name(),
+                        command.attribute(), command.values())));
+    }
+
+    private static Optional<Outcome> refusal(RegistryState state, CatalogCommand.CreateSegment command) {
+        ModelName own = Segment.modelOf(command.model(), command.name());
+        Optional<Segment> existing = Segment.heldBy(state, own);
+        if (existing.isPresent()) {
+            return existing.map(segment -> DecisionContext.refuse(new Rejection.AlreadyExists("segment", segment.name(),
+                    segment.model() + " has the segment " + segment.name() + " already. To change it, "
+                            + deletion(segment))));
+        }
+        if (Segment.heldBy(state, command.model()).isPresent() || !Segment.of(state, own).isEmpty()) {
+            return Optional.of(DecisionContext.notNow("nested-segment", "a segment's model cannot have segments;"
+                    + " let the proxy state an attribute that combines both conditions"));
+        }
+        if (Segment.of(state, command.model()).size() >= MOST) {
+            return Optional.of(DecisionContext.notNow("too-many-segments", "a model has at most " + MOST
+                    + " segments; delete one of `althing segment list " + command.model() + "`"));
+        }
+        if (state.get(Table.MODELS, own.value()).isEmpty()) {
+            return Optional.of(DecisionContext.refuse(new Rejection.NotFound("model", own.value(),
+                    "there is no model '" + own + "' for the segment's versions; create it first")));
+        }
+        return Removals.use(state, own).map(why -> DecisionContext.notNow("in-use",
+                own + " would get users of " + command.model() + " without a rollout: " + why));
+    }
+
+    /** What the model served before was not approved for these users, so no rollback returns to it. */
+    static void created(Draft draft, Event.SegmentCreated e, Applied at) {
+        ModelName own = Segment.modelOf(e.model(), e.name());
+        draft.put(Table.SEGMENTS, Table.key(e.model(), e.name()),
+                new Segment(e.model(), e.name(), e.attribute(), e.values(), own, at.index()));
+        draft.all(Table.SERVED, own + "/")
+                .forEach(served -> RolloutEvolution.retired(draft, own, served.version(), List.of(served.region())));
+    }
+
+    static Outcome delete(DecisionContext context, CatalogCommand.DeleteSegment command) {
+        String key = Table.key(command.model(), command.name());
+        return context.state().get(Table.SEGMENTS, key)
+                .map(segment -> context.stale("segment", key, segment.revision())
+                        .orElseGet(() -> deleted(context, segment)))
+                .orElseGet(() -> DecisionContext.noSuch("segment", key));
+    }
+
+    private static Outcome deleted(DecisionContext context, Segment segment) {
+        var story = new PendingEvents(context);
+        story.add(new Event.SegmentDeleted(segment.model(), segment.name()));
+        var stop = new Command.StopServing(segment.servedBy(), List.of(), "its segment is deleted");
+        if (StopServing.stop(context, stop) instanceof Outcome.Accepted stopped) {
+            story.addAll(stopped.events());
+        }
+        return story.accepted();
+    }
+
+    /** Why a segment keeps the model from being deleted or renamed. */
+    static Optional<String> use(RegistryState state, ModelName model) {
+        return Segment.heldBy(state, model).or(() -> Segment.of(state, model).stream().findFirst())
+                .map(segment -> "the segment " + segment.name() + " needs it; " + deletion(segment));
+    }
+
+    private static String deletion(Segment segment) {
+        return "delete the segment first: althing segment delete " + segment.model() + " " + segment.name();
+    }
+
+    /** Why the version, if it is a segment's, cannot answer the main model's callers in these regions. */
+    static Optional<Outcome> unfit(RegistryState state, ModelVersion version, List<Region> scope, String reason) {
+        return Segment.heldBy(state, version.model()).map(Segment::model).flatMap(main -> scope.stream()
+                .flatMap(region -> unfitIn(state, version, main, region).stream()).findFirst()
+                .or(() -> reason.isBlank() ? quarantined(state, version, main) : Optional.empty()));
+    }
+
+    private static Optional<Outcome> quarantined(RegistryState state, ModelVersion copy, ModelName main) {
+        return Stream
+                .concat(Stream.of(copy.version()), state.all(Table.SERVED, main + "/").stream().map(Served::version))
+                .distinct().flatMap(version -> state.get(Table.VERSIONS, Table.key(main, version)).stream())
+                .filter(original -> original.quarantine().isPresent() && SegmentRollbacks.sameFiles(original, copy))
+                .findFirst().map(original -> DecisionContext.notNow("quarantined", "version '" + copy.version()
+                        + "' has the files of " + main + " " + original.version() + ", which is quarantined ("
+                        + original.quarantine().orElseThrow() + "); give a reason to roll it out"));
+    }
+
+    private static Optional<Outcome> unfitIn(RegistryState state, ModelVersion version, ModelName main, Region region) {
+        Optional<ServingTarget> target = state.get(Table.TARGETS, Table.key(main, region));
+        Optional<ModelVersion> stable = target.flatMap(ServingTarget::stable)
+                .flatMap(id -> state.get(Table.VERSIONS, Table.key(main, id)));
+        if (stable.isEmpty()) {
+            return Optional.of(DecisionContext.invalid("regions", region, region + " does not serve " + main
+                    + ", so the segment has no users there; roll " + main
+                    + " out first, or name other regions with --regions"));
+        }
+        return difference(stable.get().ioSchema(), version.ioSchema(),
+                target.flatMap(ServingTarget::additions).orElse(IoSchema.EMPTY))
+                .map(how -> DecisionContext.invalid("ioSchema", version.version(), "differs from that of " + main + " "
+                        + stable.get().version() + ", whose callers it would answer in " + region + ": "
+                        + DecisionContext.brief(how, 2000) + ". Register a version with the same inputs and outputs"));
+    }
+
+    /** Users move both ways between the two, so they may differ only in the main model's additions, which callers cannot rely on. */
+    private static Optional<String> difference(IoSchema main, IoSchema own, IoSchema additions) {
+        var change = new InterfaceChange(
+                new IoSchema(without(main.inputs(), additions.inputs()), without(main.outputs(), additions.outputs())),
+                own);
+        return change.summary().or(() -> Stream.concat(without(change.added().inputs(), additions.inputs()).stream(),
+                without(change.added().outputs(), additions.outputs()).stream()).findFirst()
+                .map(tensor -> "'" + tensor.name() + "' is new (add it to the main model first)"));
+    }
+
+    private static List<IoSchema.Tensor> without(List<IoSchema.Tensor> tensors, List<IoSchema.Tensor> additions) {
+        return tensors.stream()
+                .filter(tensor -> additions.stream().noneMatch(added -> added.name().equals(tensor.name())
+                        && added.datatype().equals(tensor.datatype()) && added.shape().equals(tensor.shape())))
+                .toList();
+    }
+}

@@ -1,0 +1,188 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.ADMIN;
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.DIGITS;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.US;
+import static io.althing.registry.Town.V1;
+import static io.althing.registry.Town.V2;
+import static io.althing.registry.Town.V3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.rules.RegionView;
+import io.althing.registry.rules.StepGates;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class SegmentStoryTest {
+    private final Town town = Town.serving(0);
+    private final TownSegment pro = TownSegment.created(town, "pro");
+
+    private String refusal(Command command) {
+        return town.refused(ADMIN, command).detail();
+    }
+
+    private Command rollback(Optional<VersionId> version) {
+        return new Command.RollbackModel(pro.model(), version, Optional.empty(), List.of(), "harm");
+    }
+
+    private static Actor limited(String model, Region... regions) {
+        return new Actor("lim", Actor.Kind.PERSON, Optional.empty(), List.of(Actor.Role.OPERATOR), "token",
+                Optional.empty(),
+                Optional.of(new Actor.Limits(List.of(model), List.of(regions))));
+    }
+
+    @Test
+    void a_region_sees_the_segments_that_were_rolled_out_there_by_name() {
+        pro.live(V2);
+        TownSegment.created(town, "beta").live(V3);
+        assertThat(RegionView.of(town.state(), AP, 0).segments()).map(view -> view.segment().name())
+                .containsExactly("beta", "pro");
+        assertThat(RegionView.of(town.state(), Town.EU, 0).segments()).isEmpty();
+    }
+
+    @Test
+    void a_segment_needs_the_approvals_of_a_policy_that_names_only_its_main_model() {
+        RegionPolicy usual = Papers.approvedBy(0, Papers.regionPolicy(AP));
+        town.agrees(usual.with(List.of(
+                Papers.only(Papers.approvedBy(2, usual), new RegionPolicy.Selector(List.of("digits"), List.of())))));
+        RolloutId id = pro.rollout(V2);
+        town.doesAt(Town.APPROVER, town.rollout(id).revision(),
+                new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
+    }
+
+    @Test
+    void a_model_that_is_served_or_on_its_way_cannot_become_a_segment() {
+        assertThat(refusal(TownSegment.prepared(town, "a").live(V2).creation())).contains("without a rollout",
+                "model stop digits.a");
+        TownSegment coming = TownSegment.prepared(town, "b");
+        coming.rollout(V2);
+        assertThat(refusal(coming.creation())).contains("has not ended");
+    }
+
+    @Test
+    void a_freeze_of_the_main_model_holds_a_segment() {
+        town.does(OPERATOR,
+                new FreezeRollouts(new FreezeId(town.ulid()), Town.NOON, List.of(AP), List.of("digits"), "a sale"));
+        RolloutId id = pro.rollout(V2);
+        assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
+                .contains("is frozen").endsWith("--models digits");
+        town.advance(id, US);
+    }
+
+    @Test
+    void a_token_must_hold_for_both_models() {
+        Command creation = TownSegment.prepared(town, "a").creation();
+        for (Actor actor : List.of(limited("digits"), limited("digits.*"), limited("digits*", AP))) {
+            for (Command command : List.of(creation, pro.request(V2),
+                    new CatalogCommand.DeleteSegment(DIGITS, "pro"))) {
+                assertThat(town.refused(actor, command)).isInstanceOf(Rejection.NotPermitted.class);
+            }
+        }
+        town.does(limited("digits*"), creation);
+        assertThat(town.refused(limited("digits.*"), new Command.PauseRollout(pro.rollout(V2), "")).detail())
+                .contains("roles for both");
+    }
+
+    @Test
+    void segments_are_well_formed_unique_few_and_not_nested() {
+        assertThat(refusal(new CatalogCommand.CreateSegment(DIGITS, "a/b", "plan", List.of("x"))))
+                .contains("lower-case");
+        assertThat(refusal(new CatalogCommand.CreateSegment(DIGITS, "a", "plan", List.of("x,y")))).contains("commas");
+        assertThat(refusal(new TownSegment(town, "a").creation())).contains("no model 'digits.a'");
+        assertThat(refusal(pro.creation())).contains("already");
+        assertThat(refusal(new CatalogCommand.CreateSegment(pro.model(), "a", "plan", List.of("x"))))
+                .contains("cannot have segments");
+        TownSegment middle = TownSegment.prepared(town, "a");
+        TownSegment.prepared(town, "a.b");
+        town.does(OPERATOR, new CatalogCommand.CreateSegment(middle.model(), "b", "plan", List.of("x")));
+        assertThat(refusal(middle.creation())).contains("cannot have segments");
+        IntStream.range(1, 8).forEach(i -> TownSegment.created(town, "s" + i));
+        assertThat(refusal(TownSegment.prepared(town, "z").creation())).contains("at most 8");
+    }
+
+    @Test
+    void a_version_differs_from_the_main_models_only_by_that_ones_additions() {
+        IoSchema usual = Town.version(V1).ioSchema();
+        var why = new IoSchema.Tensor("why", "INT64", List.of(-1L));
+        var extended = new IoSchema(usual.inputs(), List.of(usual.outputs().getFirst(), why));
+        var other = new VersionId("other");
+        var more = new VersionId("more");
+        pro.register(pro.model(), other, new IoSchema(usual.inputs(), List.of(why)));
+        pro.register(pro.model(), more, extended);
+        assertThat(refusal(pro.request(other))).contains("output 'output' is gone");
+        assertThat(refusal(pro.request(more))).contains("'why' is new");
+        pro.register(DIGITS, more, extended);
+        town.live(more);
+        assertThat(pro.live(V1).live(more).targets()).containsOnly("more");
+    }
+
+    @Test
+    void the_only_version_of_a_segment_can_be_rolled_back() {
+        pro.live(V1);
+        town.does(OPERATOR, rollback(Optional.empty()));
+        assertThat(pro.targets()).containsOnly("nothing");
+        assertThat(town.target(AP).stable()).contains(V1);
+    }
+
+    @Test
+    void a_rollback_takes_the_same_files_from_segments_in_its_regions_even_if_only_they_serve_them() {
+        pro.live(V1).live(V2);
+        TownSegment other = TownSegment.created(town, "other").live(V3);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        assertThat(pro.targets()).containsExactly("v1", "v2");
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(pro.targets()).containsOnly("v1");
+        assertThat(other.targets()).containsOnly("v3");
+        assertThat(refusal(other.request(V2))).contains("has the files of digits v2, which is quarantined");
+        assertThat(refusal(town.rollback(Optional.of(V2)))).contains("already rolled back");
+    }
+
+    @Test
+    void rolled_back_files_come_to_a_segment_neither_by_its_rollback_nor_by_a_waiting_rollout() {
+        town.live(V2);
+        pro.live(V2).live(V3);
+        RolloutId waiting = TownSegment.created(town, "other").rollout(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(town.rollout(waiting).ended(town.state())).isTrue();
+        town.does(OPERATOR, rollback(Optional.of(V3)));
+        assertThat(pro.targets()).containsOnly("nothing");
+    }
+
+    @Test
+    void a_failed_analysis_takes_the_files_from_the_regions_segment_and_the_vote_from_all() {
+        pro.live(V3);
+        RolloutId id = town.rollout(V3);
+        town.advance(id, AP);
+        town.advance(id, US);
+        var vote = new RollbackVoteId(town.ulid());
+        town.does(Town.agent(AP), Papers.failedAnalysis(town, vote, id, AP));
+        assertThat(pro.targets()).containsExactly("nothing", "v3");
+        town.does(Town.agent(US), Papers.vote(vote, US, Vote.Choice.ROLLBACK, Papers.evidence(1, 0)));
+        assertThat(pro.targets()).containsOnly("nothing");
+    }
+
+    @Test
+    void a_stop_of_the_main_model_stops_its_segments_in_those_regions() {
+        pro.live(V2);
+        town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(AP), "unused"));
+        assertThat(pro.targets()).containsExactly("nothing", "v2");
+        assertThat(refusal(pro.request(V3))).contains("ap-south does not serve digits");
+    }
+
+    @Test
+    void a_segment_keeps_both_models_until_its_deletion_stops_its_own() {
+        assertThat(refusal(new CatalogCommand.DeleteModel(pro.model(), "")))
+                .contains("althing segment delete digits pro");
+        assertThat(refusal(new CatalogCommand.RenameModel(DIGITS, new ModelName("d"), Optional.empty())))
+                .contains("segment delete");
+        pro.live(V2);
+        town.does(OPERATOR, new CatalogCommand.DeleteSegment(DIGITS, "pro"));
+        assertThat(pro.targets()).containsOnly("nothing");
+        assertThat(Segment.of(town.state(), DIGITS)).isEmpty();
+    }
+}
