@@ -5,7 +5,9 @@ import io.althing.registry.Actor;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.DeclaredStage;
+import io.althing.registry.Dependency;
 import io.althing.registry.IoSchema;
+import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Origin;
@@ -16,14 +18,17 @@ import io.althing.registry.Table;
 import io.althing.registry.TagText;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** People who describe, rename and delete models and versions without looking at what is served. One thread. */
 final class Tidying {
+    private static final Dependency CLICKS = new Dependency("clicks:1");
     private static final Actor KEEPER = Callers.person("kim", Actor.Role.ADMIN, Actor.Role.OPERATOR);
 
     private final Dice dice;
@@ -46,7 +51,7 @@ final class Tidying {
         VersionId version = some.version();
         var other = new ModelName("model-" + dice.below(4));
         List<TagText> tags = List.of(new TagText("note", "x".repeat(dice.pick(List.of(1, 2_000)))));
-        return switch (dice.below(20)) {
+        return switch (dice.below(26)) {
             case 0 -> new CatalogCommand.AddModel(other, Optional.empty(), "", "kim", tags);
             case 1 -> new CatalogCommand.EditModel(model, Optional.of("tidy"), Optional.empty(), tags, List.of("tag0"));
             case 2 -> new CatalogCommand.EditVersion(model, version, Optional.of("tidy"), tags, List.of());
@@ -55,13 +60,25 @@ final class Tidying {
             case 4 -> new CatalogCommand.PutFile(model + "/" + version, Papers.text(version).digest(), 2);
             case 5 -> new CatalogCommand.DeleteFiles(model.value());
             case 6, 7, 8 -> new CatalogCommand.AddVersion(model, Optional.empty(), "", some.artifacts(),
-                    extended(some.ioSchema()), some.lineage(), some.metrics(), Origin.NONE, tags);
+                    extended(some.ioSchema()), lineage(some), some.metrics(), Origin.NONE, tags);
             case 9 -> new Command.StopServing(model, List.of(), "unused");
             case 10, 11 -> new CatalogCommand.RenameModel(model, other, Optional.empty());
             case 12, 13 -> new CatalogCommand.DeleteModel(model, "unused");
             case 14, 15 -> new CatalogCommand.RenameVersion(model, version, new VersionId("v" + dice.below(10)));
+            case 16, 17 -> new CatalogCommand.ServeFeatures(CLICKS, List.of());
+            case 18 -> new CatalogCommand.WithdrawFeatures(CLICKS, List.of(), dice.pick(List.of("", "lost")));
+            case 19 -> new CatalogCommand.Backdate(model, Optional.of(version), Instant.EPOCH, Instant.EPOCH);
+            case 20, 21 -> new CatalogCommand.AddVersion(model, Optional.empty(), "", some.artifacts(), some.ioSchema(),
+                    lineage(some), some.metrics(), Origin.NONE, List.of());
             default -> new CatalogCommand.DeleteVersion(model, version, "unused");
         };
+    }
+
+    private Lineage lineage(ModelVersion before) {
+        return new Lineage(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                new TreeMap<>(), Optional.empty(),
+                Optional.of(List.of(CLICKS)).filter(features -> dice.chance(0.3)), Optional.empty(),
+                before.lineage().base().or(() -> Optional.of(before.version())).filter(base -> dice.chance(0.6)));
     }
 
     private IoSchema extended(IoSchema schema) {
