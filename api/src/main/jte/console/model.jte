@@ -1,8 +1,10 @@
 @import io.althing.console.ModelPage
 @param ModelPage page
 @template.console.layout(layout = page.layout(), content = @`
-<h1>${page.model().name().value()}</h1>
+<div class="heading"><h1>${page.model().name().value()}@if(page.entry().title().isPresent()) <small>${page.entry().title().get()}</small>@endif</h1>
+@template.console.edits(address = "/console/models/" + page.model().name())</div>
 <p class="lead">${page.model().description()}</p>
+@if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${tag.getValue()}</span> @endfor</p>@endif
 <p>Owner ${page.model().owner()}, since @template.console.time(at = page.model().createdAt()).
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
@@ -23,13 +25,16 @@
 @endfor
 </tbody></table></div></section>
 @endif
-<section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2><a class="button" href="/console/models/${page.model().name().value()}/register">New version</a></div>
+<section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2><div class="edits"><a class="button" href="/console/versions?model=${page.model().name().value()}">Search versions</a><a class="button" href="/console/models/${page.model().name().value()}/register">New version</a></div></div>
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet. Press "New version", or run <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
-<div class="wide"><table class="stacked"><thead><tr><th scope="col">Version</th><th scope="col">State</th><th scope="col">Serves in</th>
+<div class="wide"><table class="stacked"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">State</th><th scope="col">Serves in</th>
 @for(String metric : page.metrics())<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made from</th></tr></thead><tbody>
-@for(var version : page.versions())
-<tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div></td>
+@for(var entry : page.versions())
+!{var version = entry.version();}
+<tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div>
+@template.console.pairs(all = entry.tags())</td>
+<td class="number">@template.console.stages(stages = entry.stages())</td>
 <td>@template.console.readiness(version = version)
 @template.console.versionButtons(page = page, version = version)</td>
 <td>@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>
@@ -38,6 +43,6 @@
 @if(!version.lineage().parameters().isEmpty())<details><summary>parameters</summary>@for(var set : version.lineage().parameters().entrySet())<div>${set.getKey()}: ${set.getValue()}</div>@endfor</details>@endif</td></tr>
 @endfor
 </tbody></table></div>
-@if(page.more())<p class="note"><a href="/console/audit?model=${page.model().name().value()}&amp;event=version-registered">All versions</a> are in the audit log, and in <code>althing version list ${page.model().name().value()}</code></p>@endif
+@if(page.more())<p><a href="/console/versions?model=${page.model().name().value()}">All versions</a></p>@endif
 @endif</section>
 `)

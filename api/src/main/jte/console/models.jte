@@ -2,23 +2,29 @@
 @import io.althing.page.Words
 @param ModelList page
 @template.console.layout(layout = page.layout(), content = @`
-<div class="heading"><h1>Models</h1><a class="button" href="/console/new-model">New model</a></div>
-<form class="search" role="search" action="/console/models">
+<div class="heading"><h1>Models</h1><div class="edits"><a class="button" href="/console/versions">Search versions</a><a class="button" href="/console/new-model">New model</a></div></div>
+<form class="search halves" role="search" action="/console/models">
 <label>Name or description <input name="q" value="${page.search().text("q")}"></label>
 <label>Owner <input name="owner" value="${page.search().text("owner")}"></label>
 @template.console.choice(label = "Served in", name = "region", choices = page.regions(), search = page.search())
+@template.console.field(label = "Tags", name = "tag", example = "team=risk, tier", search = page.search())
+@template.console.days(search = page.search())
+@template.console.order(search = page.search(), usual = "name")
 <button>Search</button></form>
+<p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.lines().isEmpty())
-<div class="wide"><table class="stacked list"><thead><tr><th scope="col">Model</th><th scope="col">Owner</th><th scope="col">Served</th><th scope="col">Latest rollout</th></tr></thead><tbody>
+<div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Model</th><th scope="col">Owner</th><th scope="col">Served</th><th scope="col">Latest rollout</th><th scope="col">Created</th></tr></thead><tbody>
 @for(var line : page.lines())
-<tr><td><a href="/console/models/${line.model().name().value()}">${line.model().name().value()}</a><div class="note">${line.model().description()}</div></td>
+<tr><td><a href="/console/models/${line.model().name().value()}">${line.model().name().value()}</a>@if(line.entry().title().isPresent())<div>${line.entry().title().get()}</div>@endif<div class="note">${line.model().description()}</div>
+@template.console.pairs(all = line.entry().tags(), asked = page.search().text("tag"))</td>
 <td data-label="Owner">${line.model().owner()}</td>
 <td>@if(line.served().isEmpty())<span class="empty">served nowhere</span>@endif
 @for(var target : line.served())<div>${target.region().value()}: ${target.words()}@if(!target.confirmed()) <span class="doubtful">not confirmed</span>@endif</div>@endfor</td>
-<td>@if(line.latest().isPresent())<a href="/console/rollouts/${line.latest().get().id().value()}">rollout of ${line.latest().get().version().value()}</a> <span class="state">${Words.of(line.latest().get().state())}</span>@endif</td></tr>
+<td>@if(line.latest().isPresent())<a href="/console/rollouts/${line.latest().get().id().value()}">rollout of ${line.latest().get().version().value()}</a> <span class="state">${Words.of(line.latest().get().state())}</span>@endif</td>
+<td class="note">@template.console.time(at = line.model().createdAt())</td></tr>
 @endfor
 </tbody></table></div>
-@elseif(page.next().isPresent())<p class="empty">None among the models searched so far.</p>
+@elseif(!page.fault().isEmpty())<p class="bad" role="alert">${page.fault()}</p>
 @elseif(page.search().from().isPresent())<p class="empty">No further model.</p>
 @elseif(!page.search().wanted().isEmpty())<p class="empty">No model matches.</p>
 @else<p class="empty">No model yet. <a href="/console/new-model">Create one</a>, or run <code>althing model create NAME</code></p>

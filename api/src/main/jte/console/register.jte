@@ -18,8 +18,11 @@
 <label>Metrics, NAME=VALUE on each line <textarea name="metrics" rows="3" spellcheck="false"></textarea></label>
 <label>Parameters, NAME=VALUE on each line <textarea name="parameters" rows="3" spellcheck="false"></textarea></label>
 <label>Parent version <input name="parent"></label>
+<label>Base version, if this is a micro-version <input name="base"></label>
+<label>Feature sets, each NAME:VERSION, with commas between them <input name="features" autocapitalize="off"></label>
+<label>Components, each MODEL:VERSION, with commas between them <input name="components" autocapitalize="off"></label>
 <label>Commit of the code <input name="code"></label>
-<label>SHA-256 of the training data <input name="data"></label>
+<label>SHA-256 of the training data, and of further datasets after commas <input name="data"></label>
 <label>Trainer <input name="trainer"></label>
 <label>Training run <input name="run"></label></div></details>
 <div id="progress" hidden><label for="done"></label><progress id="done"></progress></div>

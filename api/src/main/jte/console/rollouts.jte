@@ -9,8 +9,7 @@
 @template.console.choice(label = "Region", name = "region", choices = page.regions(), search = page.search())
 @template.console.choice(label = "State", name = "state", choices = page.states(), search = page.search())
 <label>Model's owner <input name="owner" value="${page.search().text("owner")}"></label>
-<label>First day (UTC) <input type="date" name="since" max="9999-12-31" value="${page.search().text("since")}"></label>
-<label>Last day (UTC) <input type="date" name="until" max="9999-12-31" value="${page.search().text("until")}"></label>
+@template.console.days(search = page.search())
 <button>Search</button></form>
 <section>@if(!page.rollouts().isEmpty())
 <div class="wide"><table class="stacked list"><thead><tr><th scope="col">Rollout</th><th scope="col">State</th><th scope="col">Regions</th><th scope="col">Requested</th></tr></thead><tbody>

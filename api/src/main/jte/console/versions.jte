@@ -4,24 +4,35 @@
 !{var model = page.model().value();}
 !{var columns = page.columns();}
 @template.console.layout(layout = page.layout(), content = @`
-<h1><a href="/console/models/${model}">${model}</a> ${String.join(" and ", columns.stream().map(column -> column.name()).toList())}</h1>
+<div class="heading"><h1><a href="/console/models/${model}">${model}</a> ${String.join(" and ", columns.stream().map(column -> column.name()).toList())}</h1>
+@if(columns.size() == 1)@template.console.edits(address = "/console/models/" + model + "/versions/" + columns.getFirst().name())@endif</div>
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(!page.fault().isEmpty())<p class="band" role="alert">${page.fault()}</p>@endif
 @if(page.incompatible())<p class="doubtful">Their inputs or outputs differ, so the newer one cannot be rolled out where the older one is served.</p>@endif
 @if(!columns.isEmpty())
 <section><table class="sides">
 <thead><tr><td></td>@for(var column : columns)<th scope="col"><a href="/console/models/${model}/versions/${column.name()}">${column.name()}</a></th>@endfor</tr></thead><tbody>
-<tr><th scope="row">Description</th>@for(var column : columns)<td>${column.version().description().isEmpty() ? "–" : column.version().description()}</td>@endfor</tr>
+<tr class="${page.description().differs() ? "differs" : null}"><th scope="row">Description@if(page.description().differs()) <small>differs</small>@endif</th>@for(var column : columns)<td>${column.version().description().isEmpty() ? "–" : column.version().description()}</td>@endfor</tr>
 <tr><th scope="row">Registered</th>@for(var column : columns)<td>@template.console.time(at = column.version().createdAt())
 @if(column.by().isPresent())<div>by ${column.by().get()}</div>@endif
+@if(column.formerly().isPresent())<div>as ${column.formerly().get().model().value()} ${column.formerly().get().version().value()}</div>@endif
 <div class="links">@if(column.registered().isPresent())<a href="/console/audit/${column.registered().get().auditIndex()}">entry ${column.registered().get().auditIndex()}</a> @endif<a href="/console/audit?model=${model}&amp;version=${column.name()}">all its entries</a></div></td>@endfor</tr>
+<tr><th scope="row">Stage</th>@for(var column : columns)<td>@template.console.stages(stages = column.entry().stages())
+@if(column.settable().isPresent())
+!{var stage = column.settable().get().toString();}
+<div><button type="button" data-method="PUT" data-post="/v1/models/${model}/versions/${column.name()}/stage" data-body='{"stage":"${stage}"}' data-what="Staged tells others that a version may be rolled out. It starts no rollout, and no rollout requires it." disabled="${!page.layout().registers()}">Mark as ${stage}</button></div>
+@if(!page.layout().registers())<div class="note">Needs the role operator for ${model}.</div>@endif
+@endif</td>@endfor</tr>
 <tr><th scope="row">State</th>@for(var column : columns)<td>@template.console.readiness(version = column.version())
 @if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region yet" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif
 @template.console.versionButtons(page = page.parent(), version = column.version())</td>@endfor</tr>
-<tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${column.registered().isPresent() ? "none" : "–"}@endif
+<tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${column.formerly().isPresent() ? "none under this name" : column.registered().isPresent() ? "none" : "–"}@endif
 @for(var rollout : column.rollouts())<div class="attempt"><a href="/console/rollouts/${rollout.id().value()}">${Words.of(rollout.state())}</a>
 <div class="note">${rollout.why()}</div><div class="note">requested by ${rollout.requestedBy()}, @template.console.time(at = rollout.requestedAt())</div></div>@endfor
-@if(column.rollouts().size() == VersionsPage.ROLLOUTS)<a href="/console/rollouts?model=${model}&amp;q=${column.name()}">Search all</a>@endif</td>@endfor</tr></tbody>
+@if(column.rollouts().size() == VersionsPage.ROLLOUTS)<a href="/console/rollouts?model=${model}&amp;q=${column.name()}">Search all</a>@endif
+@if(column.formerly().isPresent())<div class="links"><a href="/console/rollouts?q=${column.formerly().get().model().value()}+${column.formerly().get().version().value()}">Search under its first name</a></div>@endif</td>@endfor</tr></tbody>
+@template.console.relatives(title = "Made of", columns = columns.stream().map(column -> column.madeOf()).toList(), none = "No lineage was registered.", compared = true)
+@template.console.relatives(title = "Made from it", columns = columns.stream().map(column -> column.madeFrom()).toList(), none = "No other version.", compared = false)
 @for(var group : page.groups())
 <tbody><tr><th scope="rowgroup" colspan="${columns.size() + 1}">${group.title()}</th></tr>
 @for(var fact : group.facts())

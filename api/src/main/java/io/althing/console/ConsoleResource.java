@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
+import io.althing.catalog.VersionEntries;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
 import io.althing.console.PageServer.Draft;
@@ -17,6 +18,7 @@ import io.althing.http.ApiContext;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.page.Words;
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
@@ -118,6 +120,16 @@ public final class ConsoleResource implements Resource {
 
     private void bindModels(Routes routes) {
         pages.page(routes, "/console/models", this::models);
+        pages.page(routes, VersionList.PATH, context -> {
+            Search wanted = wanted(context, VersionList.PATH, VersionList.FIELDS);
+            return new Draft<>("versionList", "Versions", "models",
+                    (state, layout) -> Optional.of(VersionList.of(state, wanted, layout)), UnaryOperator.identity());
+        });
+        for (EditPage.Act act : EditPage.Act.values()) {
+            pages.page(routes, "/console/models/:model/" + Words.of(act), context -> edit(context, act));
+            pages.page(routes, "/console/models/:model/versions/:version/" + Words.of(act),
+                    context -> edit(context, act));
+        }
         pages.page(routes, "/console/new-model", context -> new Draft<>("newModel", "New model", "models",
                 (state, layout) -> Optional.of(layout), UnaryOperator.identity()));
         pages.page(routes, "/console/models/:model", context -> {
@@ -134,6 +146,15 @@ public final class ConsoleResource implements Resource {
                 context -> versions(model(context), List.of(context.pathParam("version"))));
         pages.page(routes, "/console/models/:model/compare", context -> versions(model(context),
                 Stream.of("a", "b").map(name -> context.request().getParam(name, "").strip()).toList()));
+    }
+
+    private Draft<EditPage> edit(RoutingContext context, EditPage.Act act) {
+        var wanted = new EditPage.Wanted(act, model(context), Optional.ofNullable(context.pathParam("version"))
+                .map(name -> Problems.parse("version", name, VersionId::new)));
+        return new Draft<>("edit",
+                act.label() + " " + wanted.model() + wanted.version().map(name -> " " + name).orElse(""), "models",
+                (state, layout) -> EditPage.of(state, wanted, layout, api.node(), api.clock().instant()),
+                UnaryOperator.identity());
     }
 
     private static ModelName model(RoutingContext context) {
@@ -216,8 +237,11 @@ public final class ConsoleResource implements Resource {
     private ModelPage withHistory(ModelPage page) {
         ModelName model = page.model().name();
         try {
-            return versions(page, newest(model)).with(history.reports(model, MANY), api.clock().instant())
-                    .with(rates.of(model, api.clock().instant()));
+            return versions(page, newest(model))
+                    .with(history.reports(model, MANY).stream()
+                            .filter(report -> !report.at().isBefore(page.model().createdAt())).toList(),
+                            api.clock().instant())
+                    .with(rates.of(page.model(), api.clock().instant()));
         } catch (ColdStoreFault away) {
             return versions(page, List.of()).withoutLog(String.valueOf(away.getMessage()));
         }
@@ -251,7 +275,8 @@ public final class ConsoleResource implements Resource {
         return api.store().read(new Consistency.Local(), state -> page.with(
                 Stream.concat(names.stream().limit(NEWEST), page.served()).distinct()
                         .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream())
-                        .sorted(Comparator.comparing(ModelVersion::createdAt).reversed()).toList(),
+                        .sorted(Comparator.comparing(ModelVersion::createdAt).reversed())
+                        .map(new VersionEntries(state)::of).toList(),
                 names.size() > NEWEST)).join().value();
     }
 

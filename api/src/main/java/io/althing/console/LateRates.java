@@ -4,9 +4,11 @@ import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.history.History;
 import io.althing.history.SuccessRate;
+import io.althing.registry.Model;
 import io.althing.registry.ModelName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,18 +31,19 @@ final class LateRates {
         this.history = history;
     }
 
-    List<SuccessRate> of(ModelName model, Instant now) {
+    List<SuccessRate> of(Model model, Instant now) {
         kept.values().removeIf(counted -> Duration.between(counted.at(), now).abs().compareTo(KEPT) > 0);
-        return Optional.ofNullable(kept.get(model)).map(Counted::rates).orElseGet(() -> count(model, now));
+        return Optional.ofNullable(kept.get(model.name())).filter(counted -> counted.at().isAfter(model.createdAt()))
+                .map(Counted::rates).orElseGet(() -> count(model, now));
     }
 
-    private List<SuccessRate> count(ModelName model, Instant now) {
-        Instant since = now.minus(History.USUAL);
-        List<SuccessRate> rates = history.success(Optional.of(model), since);
-        EntryFilter requests = LogWalk.about(model).with(EntryField.ACTION, "request-rollout")
+    private List<SuccessRate> count(Model model, Instant now) {
+        Instant since = Collections.max(List.of(now.minus(History.USUAL), model.createdAt()));
+        List<SuccessRate> rates = history.success(Optional.of(model.name()), since);
+        EntryFilter requests = LogWalk.about(model.name()).with(EntryField.ACTION, "request-rollout")
                 .between(Optional.of(since), Optional.empty());
         if (history.newest(requests, MANY).size() == MANY) {
-            kept.put(model, new Counted(rates, now));
+            kept.put(model.name(), new Counted(rates, now));
         }
         return rates;
     }

@@ -45,14 +45,13 @@ record LogWalk(AuditSearch search) {
     }
 
     /** The entry that registered the version. It is found by its time, since the version and its model may have had other names. */
-    Optional<Happened> registration(ModelVersion version) {
+    Optional<Found<Event.VersionRegistered>> registration(ModelVersion version) {
         Instant at = version.createdAt().truncatedTo(ChronoUnit.MILLIS);
         return back(Event.VersionRegistered.class,
                 EntryFilter.ALL.between(Optional.of(at), Optional.of(at.plusMillis(1))), Optional.empty())
                 .filter(found -> found.event().artifacts().equals(version.artifacts()))
                 .max(Comparator.comparingInt(found -> (found.event().model().equals(version.model()) ? 1 : 0)
-                        + (found.event().version().equals(version.version()) ? 1 : 0)))
-                .map(Found::happened);
+                        + (found.event().version().equals(version.version()) ? 1 : 0)));
     }
 
     /** The entries about the model. */

@@ -1,25 +1,37 @@
 package io.althing.console;
 
-import io.althing.registry.Model;
-import io.althing.registry.RegistryState;
-import io.althing.registry.Rollout;
-import io.althing.registry.ServingTarget;
-import io.althing.registry.Table;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import io.althing.catalog.ModelEntry;
+import io.althing.registry.RegistryState;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Rollout;
+import io.althing.registry.TableScan;
+import io.althing.registry.ModelDetails;
+import io.althing.catalog.Condition;
+import io.althing.catalog.Found;
+import io.althing.catalog.ModelEntry;
+import io.althing.catalog.ModelSearch;
+import io.althing.catalog.Order;
+import io.althing.http.ProblemException;
+import io.althing.registry.Model;
+import io.althing.registry.ModelDetails;
+import io.althing.registry.Table;
+import io.althing.registry.TableScan;
+import java.util.function.Predicate;
 
 /**
- * All models, served or not, by name.
+ * All models, served or not.
  *
  * @param regions the choices of the filter
- * @param next the address of the next page; a page looks at a bounded number of models, so it may be short and still have one
+ * @param next the address of the next page
+ * @param fault what is wrong with the search; empty if nothing is
  */
 public record ModelList(PageLayout layout, Search search, List<String> regions, List<Line> lines,
-        Optional<String> next) {
-    static final List<String> FIELDS = List.of("q", "owner", "region");
+        Optional<String> next, String fault) {
+    static final List<String> FIELDS = List.of("q", "owner", "region", "tag", "since", "until", "sort");
     private static final int PAGE = 50;
-    private static final int SCAN = 2000;
 
     public ModelList {
         regions = List.copyOf(regions);
@@ -27,59 +39,89 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
     }
 
     /** @param served the targets that name a version or may still be served */
-    public record Line(Model model, List<ServingTarget> served, Optional<Rollout> latest) {
+    public record Line(ModelEntry entry, List<ServingTarget> served, Optional<Rollout> latest) {
         public Line {
             served = List.copyOf(served);
+        }
+
+        public Model model() {
+            return entry.model();
         }
     }
 
     static ModelList of(RegistryState state, Search search, PageLayout layout) {
-        List<Line> lines = new ArrayList<>();
-        Optional<String> last = search.from();
-        for (int scanned = 0; scanned < SCAN; scanned += PAGE) {
-            List<RegistryState.Row<Model>> rows = state.range(Table.MODELS, "", last, PAGE);
-            for (RegistryState.Row<Model> row : rows) {
-                Optional<Line> found = line(state, row.value(), search);
-                if (found.isPresent() && lines.size() == PAGE) {
-                    return new ModelList(layout, search, regions(state), lines, last.map(search::next));
-                }
-                found.ifPresent(lines::add);
-                last = Optional.of(row.key());
-            }
-            if (rows.size() < PAGE) {
-                return new ModelList(layout, search, regions(state), lines, Optional.empty());
-            }
+        try {
+            Found<ModelEntry> found = find(state, search);
+            return new ModelList(layout, search, regions(state),
+                    found.items().stream().map(entry -> line(state, entry)).toList(),
+                    found.next().map(search::next), "");
+        } catch (ProblemException wrong) {
+            return new ModelList(layout, search, regions(state), List.of(), Optional.empty(), wrong.problem().detail());
         }
-        return new ModelList(layout, search, regions(state), lines, last.map(search::next));
+    }
+
+    /** An address without an order may also begin after a model's name. */
+    private static Found<ModelEntry> find(RegistryState state, Search search) {
+        Order order = search.get("sort", Order::ofModels).orElse(Order.of("name"));
+        Optional<String> name = search.from().filter(from -> search.get("sort").isEmpty() && !order.gave(from));
+        var fitting = new SomeModels(state,
+                model -> model.name().value().compareTo(name.orElse("")) > 0 && fits(state, model, search));
+        return new ModelSearch(Optional.empty(), Optional.empty(), search.several("tag", Condition::onTag),
+                search.days(), order)
+                .page(fitting, name.isPresent() ? Optional.empty() : search.position(order), PAGE);
+    }
+
+    /** The state without the other models, so that pages are full also by conditions that {@link ModelSearch} lacks. */
+    private record SomeModels(RegistryState whole, Predicate<Model> wanted) implements RegistryState {
+        @Override
+        public <T> Optional<T> get(Table<T> table, String key) {
+            return whole.get(table, key).filter(this::shows);
+        }
+
+        @Override
+        public <T> List<RegistryState.Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
+            return table.equals(Table.MODELS)
+                    ? TableScan.rows(whole, table, prefix, after).filter(row -> shows(row.value())).limit(limit)
+                            .toList()
+                    : whole.range(table, prefix, after, limit);
+        }
+
+        private boolean shows(Object row) {
+            return !(row instanceof Model model) || wanted.test(model);
+        }
+    }
+
+    private static boolean fits(RegistryState state, Model model, Search search) {
+        String name = model.name().value();
+        return search.finds("owner", model.owner())
+                && (search.finds("q", name, model.description())
+                        || state.get(Table.MODEL_DETAILS, name).flatMap(ModelDetails::title)
+                                .filter(title -> search.finds("q", name, title, model.description())).isPresent())
+                && search.get("region").map(region -> state.get(Table.TARGETS, Table.key(name, region))
+                        .filter(ModelList::serves).isPresent()).orElse(true);
+    }
+
+    private static boolean serves(ServingTarget target) {
+        return target.stable().isPresent() || target.canary().isPresent() || !target.lingering().isEmpty();
     }
 
     /** A copy in which each model has its newest request as its latest rollout. Blocks. */
     ModelList with(LatestRequests requests) {
         return new ModelList(layout, search, regions,
-                lines.stream().map(line -> new Line(line.model(), line.served(), line.latest().map(requests::after)))
+                lines.stream().map(line -> new Line(line.entry(), line.served(), line.latest().map(requests::after)))
                         .toList(),
-                next);
+                next, fault);
     }
 
     static List<String> regions(RegistryState state) {
         return state.all(Table.REGIONS, "").stream().map(region -> region.region().value()).toList();
     }
 
-    private static Optional<Line> line(RegistryState state, Model model, Search search) {
-        if (!search.finds("q", model.name().value(), model.description()) || !search.finds("owner", model.owner())) {
-            return Optional.empty();
-        }
-        List<ServingTarget> served = state.all(Table.TARGETS, model.name() + "/").stream()
-                .filter(target -> target.stable().isPresent() || target.canary().isPresent()
-                        || !target.lingering().isEmpty())
-                .toList();
-        if (search.get("region")
-                .filter(region -> served.stream().noneMatch(target -> target.region().value().equals(region)))
-                .isPresent()) {
-            return Optional.empty();
-        }
-        return Optional.of(new Line(model, served, state.get(Table.ACTIVE_ROLLOUTS, model.name().value())
-                .or(() -> state.get(Table.LATEST_ROLLOUTS, model.name().value()))
-                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))));
+    private static Line line(RegistryState state, ModelEntry entry) {
+        String name = entry.model().name().value();
+        return new Line(entry, state.all(Table.TARGETS, name + "/").stream().filter(ModelList::serves).toList(),
+                state.get(Table.ACTIVE_ROLLOUTS, name).or(() -> state.get(Table.LATEST_ROLLOUTS, name))
+                        .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))
+                        .filter(rollout -> RolloutList.belongs(rollout, entry.model())));
     }
 }

@@ -1,5 +1,7 @@
 package io.althing.console;
 
+import io.althing.catalog.ModelEntry;
+import io.althing.catalog.VersionEntry;
 import io.althing.history.Happened;
 import io.althing.history.SuccessRate;
 import io.althing.page.Svg;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
-public record ModelPage(PageLayout layout, Recall recall, Model model, List<ModelVersion> versions, boolean more,
+public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, List<VersionEntry> versions, boolean more,
         List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
     /** The width of a digit in the chart's labels, in pixels. */
@@ -54,7 +56,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
     }
 
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
-        return state.get(Table.MODELS, name.value())
+        return ModelEntry.find(state, name)
                 .map(model -> new ModelPage(layout.about(name), Recall.of(state, name, layout), model,
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
@@ -62,6 +64,10 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
                                         Regions.lingering(state, target)))
                                 .toList(),
                         Chart.NONE, List.of(), ""));
+    }
+
+    public Model model() {
+        return entry.model();
     }
 
     /** The versions that any region serves, or may still serve. */
@@ -74,7 +80,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
     /** The names of all metrics that versions were registered with. */
     public List<String> metrics() {
         var names = new TreeSet<String>();
-        versions.forEach(version -> names.addAll(version.metrics().keySet()));
+        versions.forEach(version -> names.addAll(version.version().metrics().keySet()));
         return List.copyOf(names);
     }
 
@@ -112,8 +118,8 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
 
     /** The form that compares versions; empty while there are not two. */
     public Optional<VersionChoice> choice() {
-        List<String> names = versions.stream().map(version -> version.version().value()).toList();
-        return names.stream().findFirst().flatMap(newest -> VersionChoice.around(model.name(), names, more, newest));
+        List<String> names = versions.stream().map(each -> each.version().version().value()).toList();
+        return names.stream().findFirst().flatMap(newest -> VersionChoice.around(model().name(), names, more, newest));
     }
 
     /** Whether any region is to serve a version. */
@@ -133,7 +139,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
 
     /** What a rollout of the version is asked for with. */
     public String request(ModelVersion version) {
-        return "{\"model\":\"" + model.name() + "\",\"version\":\"" + version.version() + "\"}";
+        return "{\"model\":\"" + model().name() + "\",\"version\":\"" + version.version() + "\"}";
     }
 
     /** What a person is told who is about to roll the version out. */
@@ -148,6 +154,9 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
         Lineage lineage = version.lineage();
         var words = new ArrayList<String>();
         lineage.parent().ifPresent(parent -> words.add("version " + parent));
+        lineage.base().ifPresent(base -> words.add("base " + base));
+        lineage.allComponents().forEach(part -> words.add("component " + part));
+        lineage.allFeatures().forEach(set -> words.add("features " + set));
         lineage.dataset().ifPresent(data -> words.add("data " + data.value().substring(0, 12)));
         lineage.code().ifPresent(code -> words.add("code " + code));
         lineage.trainer().filter(trainer -> !trainer.equals(version.description())).ifPresent(words::add);
@@ -158,16 +167,16 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
     /** A time in which most users of a region got one version, or a time in which the region served none. */
     private record Span(Instant from, Optional<VersionId> version) {}
 
-    ModelPage with(List<ModelVersion> newest, boolean olderOnes) {
-        return new ModelPage(layout, recall, model, newest, olderOnes, serving, chart, rates, unread);
+    ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
+        return new ModelPage(layout, recall, entry, newest, olderOnes, serving, chart, rates, unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(layout, recall, model, versions, more, serving, chart, lately, unread);
+        return new ModelPage(layout, recall, entry, versions, more, serving, chart, lately, unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(layout, recall, model, versions, more, serving, chart, rates, why);
+        return new ModelPage(layout, recall, entry, versions, more, serving, chart, rates, why);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -186,7 +195,7 @@ public record ModelPage(PageLayout layout, Recall recall, Model model, List<Mode
                         .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
-        return new ModelPage(layout, recall, model, versions, more, serving,
+        return new ModelPage(layout, recall, entry, versions, more, serving,
                 regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
                 rates, unread);
     }

@@ -4,10 +4,12 @@ import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
 import io.althing.audit.json.Json;
+import io.althing.catalog.Period;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.http.ProblemException;
 import io.althing.page.Words;
 import io.althing.registry.Event;
+import io.althing.registry.Model;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -17,11 +19,6 @@ import io.althing.search.AuditSearch;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,20 +67,11 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     /** What to ask the log for. */
     private AuditSearch.Query query() {
-        EntryFilter requests = EntryFilter.ALL.with(EntryField.EVENT, REQUESTED).between(
-                search.get("since", RolloutList::start),
-                search.get("until", day -> start(day).plus(Duration.ofDays(1))));
+        Period days = search.days();
+        EntryFilter requests = EntryFilter.ALL.with(EntryField.EVENT, REQUESTED).between(days.since(), days.until());
         return new AuditSearch.Query(
                 search.get("model").map(model -> requests.with(EntryField.MODEL, model)).orElse(requests),
                 AuditSearch.Order.NEWEST_FIRST, search.fromIndex(), PAGE + 1);
-    }
-
-    private static Instant start(String day) {
-        try {
-            return LocalDate.parse(day).atStartOfDay(ZoneOffset.UTC).toInstant();
-        } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException("'" + day + "' is no day; write one like 2026-01-31", e);
-        }
     }
 
     /** The form alone. */
@@ -161,7 +149,20 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                         .allMatch(region -> rollout.scope().stream().map(Region::value).anyMatch(region::equals))
                 && search.get("state").stream().allMatch(words -> Stream.of(Standing.values())
                         .anyMatch(each -> Words.of(each).equals(words) && each.states.contains(rollout.state())))
-                && (search.get("owner").isEmpty() || state.get(Table.MODELS, rollout.model().value())
-                        .filter(model -> search.finds("owner", model.owner())).isPresent());
+                && fitsModel(state, rollout);
+    }
+
+    private boolean fitsModel(RegistryState state, Rollout rollout) {
+        if (search.get("model").isEmpty() && search.get("owner").isEmpty()) {
+            return true;
+        }
+        return state.get(Table.MODELS, rollout.model().value())
+                .map(model -> belongs(rollout, model) && search.finds("owner", model.owner()))
+                .orElse(search.get("owner").isEmpty());
+    }
+
+    /** A rollout that is older than the model belongs to another one, which had the name before. */
+    static boolean belongs(Rollout rollout, Model model) {
+        return !rollout.requestedAt().isBefore(model.createdAt());
     }
 }

@@ -1,8 +1,16 @@
 package io.althing.console;
 
+import io.althing.catalog.Order;
+import io.althing.catalog.Period;
 import io.althing.http.Problems;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +29,8 @@ import java.util.stream.Stream;
  * @param from where the page begins; empty for the first
  */
 public record Search(String path, Map<String, String> wanted, Optional<String> from) {
+    private static final Pattern ITEM = Pattern.compile("(?:\\\\.?|[^,\\\\])++");
+
     public Search {
         wanted = Map.copyOf(wanted);
     }
@@ -45,6 +56,54 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         return get(field).map(text -> Problems.parse(field, text, parser));
     }
 
+    /** Commas separate the values; a backslash takes the next character as it is. */
+    <T> List<T> several(String field, Function<String, T> parser) {
+        return ITEM.matcher(text(field)).results().map(item -> item.group().replaceAll("\\\\(.)", "$1").strip())
+                .filter(item -> !item.isEmpty()).map(item -> Problems.parse(field, item, parser)).toList();
+    }
+
+    /** From the beginning of the day {@code since} to the end of the day {@code until}, in UTC. */
+    Period days() {
+        Optional<Instant> first = get("since", Search::start);
+        Optional<Instant> last = get("until", Search::start);
+        if (first.flatMap(day -> last.filter(day::isAfter)).isPresent()) {
+            throw Problems.invalidField("since", "the first day is after the last day; swap them").asException();
+        }
+        return new Period(first, last.map(day -> day.plus(Duration.ofDays(1))));
+    }
+
+    private static Instant start(String day) {
+        try {
+            return LocalDate.parse(day).atStartOfDay(ZoneOffset.UTC).toInstant();
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException("'" + day + "' is no day; write one like 2026-01-31", e);
+        }
+    }
+
+    /** The choices of the field {@code sort}, with their words. */
+    public Map<String, String> orders(List<String> metrics) {
+        Map<String, String> orders = new LinkedHashMap<>();
+        orders.put("newest", "newest first");
+        orders.put("oldest", "oldest first");
+        orders.put("name", "name, A to Z");
+        orders.put("name:desc", "name, Z to A");
+        for (String metric : metrics) {
+            orders.put("metric:" + metric, "highest " + metric);
+            orders.put("metric:" + metric + ":asc", "lowest " + metric);
+        }
+        get("sort").ifPresent(chosen -> orders.putIfAbsent(chosen, chosen));
+        return orders;
+    }
+
+    /** Where a page of a list in this order begins. */
+    Optional<String> position(Order order) {
+        if (from.filter(position -> !order.gave(position)).isPresent()) {
+            throw Problems.invalidField("from", "this address continues from a list in another order; press \"Search\"")
+                    .asException();
+        }
+        return from;
+    }
+
     /** Where a page of a list begins that follows the audit log. */
     Optional<Long> fromIndex() {
         return from.map(text -> Problems.parse("from", text, Long::parseLong));
@@ -52,6 +111,9 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
 
     /** Whether each word of the field is part of one of the texts, in any case. */
     boolean finds(String field, String... texts) {
+        if (!wanted.containsKey(field)) {
+            return true;
+        }
         String all = String.join("\n", texts).toLowerCase(Locale.ROOT);
         return Stream.of(text(field).toLowerCase(Locale.ROOT).split("\\s+", -1)).allMatch(all::contains);
     }
@@ -63,7 +125,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         return address.toString();
     }
 
-    private static String encoded(String value) {
+    static String encoded(String value) {
         return URLEncoder.encode(value, StandardCharsets.UTF_8);
     }
 }

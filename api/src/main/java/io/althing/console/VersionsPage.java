@@ -2,11 +2,14 @@ package io.althing.console;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
+import io.althing.catalog.Stage;
+import io.althing.catalog.VersionEntries;
+import io.althing.catalog.VersionEntry;
 import io.althing.history.Happened;
+import io.althing.registry.DeclaredStage;
 import io.althing.registry.Event;
 import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
-import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
@@ -14,6 +17,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
+import io.althing.registry.VersionRef;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.math.BigDecimal;
@@ -54,18 +58,39 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
     /**
      * A version.
      *
-     * @param by who registered it
+     * @param madeFrom the first few of each kind
      * @param registered its entry in the audit log; empty if that cannot be read
+     * @param formerly its names at the registration, if it or its model has another now
      * @param rollouts the newest first
      */
-    public record Column(ModelVersion version, Optional<String> by, Optional<Happened> registered,
-            List<Rollout> rollouts) {
+    public record Column(VersionEntry entry, List<Relative> madeOf, List<Relative> madeFrom,
+            Optional<Happened> registered,
+            Optional<VersionRef> formerly, List<Rollout> rollouts) {
         public Column {
+            madeOf = List.copyOf(madeOf);
+            madeFrom = List.copyOf(madeFrom);
             rollouts = List.copyOf(rollouts);
         }
 
+        public ModelVersion version() {
+            return entry.version();
+        }
+
+        /** Who registered it. */
+        public Optional<String> by() {
+            return entry.details().flatMap(VersionDetails::registeredBy).or(() -> registered.map(Happened::who));
+        }
+
+        /** The stage that a person can give it; empty once rollouts or MLflow's stage Production decide that. */
+        public Optional<Stage> settable() {
+            return Optional.of(entry.stages().overall() == Stage.STAGED ? Stage.TRAINING : Stage.STAGED)
+                    .filter(stage -> entry.details().isPresent() && entry.stages().regions().isEmpty()
+                            && version().quarantine().isEmpty()
+                            && entry.declaredStage() != DeclaredStage.PRODUCTION);
+        }
+
         public String name() {
-            return version.version().value();
+            return version().version().value();
         }
     }
 
@@ -107,10 +132,9 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 .map(name -> name.isEmpty() ? "Name two versions." : model + " has no version " + name + ".")
                 .orElse("");
         List<Column> columns = names.stream().flatMap(name -> find.apply(name).stream())
-                .map(version -> new Column(version,
-                        state.get(Table.VERSION_DETAILS, Table.key(model, version.version()))
-                                .flatMap(VersionDetails::registeredBy),
-                        Optional.empty(), List.of()))
+                .map(version -> new Column(new VersionEntries(state).of(version), Relative.madeOf(state, version),
+                        Relative.madeFrom(state, version, List.of(), true), Optional.empty(), Optional.empty(),
+                        List.of()))
                 .toList();
         return ModelPage.of(state, model, layout).filter(known -> names.size() > 1 || fault.isEmpty())
                 .map(known -> new VersionsPage(known, columns,
@@ -128,20 +152,24 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 ? VersionChoice.around(model(), newest, more, asked.b())
                 : Optional.of(new VersionChoice(model(), newest, more, asked.a(), asked.b())));
         return new VersionsPage(parent,
-                columns.stream().map(column -> told(column, log, store)).toList(), form, fault);
+                columns.stream().map(column -> told(column, newest, more, log, store)).toList(), form, fault);
     }
 
-    private Column told(Column column, LogWalk log, RegistryStore store) {
+    private Column told(Column column, List<String> newest, boolean more, LogWalk log, RegistryStore store) {
         ModelVersion version = column.version();
-        Optional<Happened> registered = log.registration(version);
+        var registered = log.registration(version);
         EntryFilter own = LogWalk.about(model()).with(EntryField.VERSION, version.version().value());
         List<RolloutId> ids = log.back(Event.RolloutRequested.class, own, Optional.empty()).map(LogWalk.Found::event)
                 .filter(request -> request.version().equals(version.version())).limit(ROLLOUTS)
                 .map(Event.RolloutRequested::rollout).toList();
-        return new Column(version,
-                column.by().or(() -> registered.map(Happened::who)), registered,
-                store.read(new Consistency.Local(), state -> ids.stream()
-                        .flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream()).toList()).join().value());
+        Optional<VersionRef> formerly = registered
+                .map(found -> new VersionRef(found.event().model(), found.event().version()))
+                .filter(first -> !first.equals(new VersionRef(model(), version.version())));
+        return store.read(new Consistency.Local(), state -> new Column(column.entry(), column.madeOf(),
+                Relative.madeFrom(state, version, newest, more), registered.map(LogWalk.Found::happened), formerly,
+                ids.stream().flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
+                        .filter(rollout -> RolloutList.belongs(rollout, parent.model())).toList()))
+                .join().value();
     }
 
     VersionsPage withoutLog(String why) {
@@ -149,12 +177,17 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 (fault + " The history cannot be read, so registrations and rollouts are not shown: " + why).strip());
     }
 
+    public Fact description() {
+        return new Fact("Description", columns.stream().map(column -> column.version().description()).toList());
+    }
+
     /** What was registered, without the groups in which no version has anything. */
     public List<Group> groups() {
-        return Stream.of(group("Metrics", ModelVersion::metrics),
-                group("Parameters", version -> version.lineage().parameters()),
-                group("Lineage", VersionsPage::lineage), group("Inputs and outputs", VersionsPage::tensors),
-                group("Files", VersionsPage::files)).filter(group -> !group.facts().isEmpty()).toList();
+        return Stream.of(group("Tags", VersionEntry::tags), group("Metrics", entry -> entry.version().metrics()),
+                group("Parameters", entry -> entry.version().lineage().parameters()),
+                group("Inputs and outputs", entry -> tensors(entry.version())),
+                group("Files", entry -> files(entry.version())))
+                .filter(group -> !group.facts().isEmpty()).toList();
     }
 
     /** Whether the registry would refuse a rollout of the newer version where the older one is served. */
@@ -165,28 +198,25 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         return schemas.size() > 1 && !new InterfaceChange(schemas.getFirst(), schemas.getLast()).breaks().isEmpty();
     }
 
-    private Group group(String title, Function<ModelVersion, Map<String, String>> facts) {
-        List<Map<String, String>> each = columns.stream().map(Column::version).map(facts).toList();
+    private Group group(String title, Function<VersionEntry, Map<String, String>> facts) {
+        List<Map<String, String>> each = columns.stream().map(Column::entry).map(facts).toList();
         return new Group(title, each.stream().flatMap(map -> map.keySet().stream()).distinct().sorted()
-                .map(name -> new Fact(name, each.stream().map(map -> map.getOrDefault(name, "")).toList())).toList());
-    }
-
-    private static Map<String, String> lineage(ModelVersion version) {
-        Lineage lineage = version.lineage();
-        Map<String, String> facts = new TreeMap<>();
-        lineage.parent().ifPresent(parent -> facts.put("parent", parent.value()));
-        lineage.dataset().ifPresent(data -> facts.put("dataset", data.value()));
-        lineage.code().ifPresent(code -> facts.put("code", code));
-        lineage.trainer().ifPresent(trainer -> facts.put("trainer", trainer));
-        lineage.run().ifPresent(run -> facts.put("run", run));
-        return facts;
+                .map(name -> new Fact(name, each.stream()
+                        .map(map -> "".equals(map.get(name)) ? "(empty)" : map.getOrDefault(name, "")).toList()))
+                .toList());
     }
 
     private static Map<String, String> tensors(ModelVersion version) {
+        IoSchema schema = version.ioSchema();
         Map<String, String> facts = new TreeMap<>();
-        Map.of("input ", version.ioSchema().inputs(), "output ", version.ioSchema().outputs())
-                .forEach((side, all) -> all
-                        .forEach(tensor -> facts.put(side + tensor.name(), tensor.datatype() + " " + tensor.shape())));
+        Map.of("input", schema.inputs(), "output", schema.outputs()).forEach((side, all) -> {
+            all.forEach(tensor -> facts.put(side + " " + tensor.name(), tensor.datatype() + " " + tensor.shape()
+                    + (tensor.isOptional() ? ", optional" : "")
+                    + tensor.fill().map(fill -> ", fill \"" + fill + "\"").orElse("")));
+            if (all.size() > 1) {
+                facts.put(side + "s in order", String.join(", ", all.stream().map(IoSchema.Tensor::name).toList()));
+            }
+        });
         return facts;
     }
 

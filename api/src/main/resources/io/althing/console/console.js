@@ -60,7 +60,7 @@ function replace(fresh) {
   if (fresh.querySelector('form.form')) { location.reload(); return; }
   localize(fresh);
   // a version's name or a policy's region, without the state beside it
-  const subject = details => details.closest('tr, section').querySelector('b, h2').firstChild.textContent;
+  const subject = details => details.id || details.closest('tr, section').querySelector('b, h2').firstChild.textContent;
   const opened = [...content.querySelectorAll('details[open]')].map(subject);
   for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(subject(details));
   const typed = new Map([...content.querySelectorAll('input, select')].map(input => [input.name, input.value]));
@@ -135,8 +135,15 @@ async function show() {
 }
 
 localize(content);
-document.addEventListener('visibilitychange', show);
-setInterval(show, PAUSE);
+// A search may read the whole registry, and an open tab would keep the node at that.
+const slow = location.search && content.querySelector('#slow');
+const [loading] = performance.getEntriesByType('navigation');
+if (slow && loading.responseStart - loading.requestStart > PAUSE / 2) {
+  slow.hidden = false;
+} else {
+  document.addEventListener('visibilitychange', show);
+  setInterval(show, PAUSE);
+}
 
 // ---- buttons ----
 
@@ -186,7 +193,7 @@ async function unseenQuarantine(button, body) {
 async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const ok = dialog.querySelector('#ask-ok');
-  const {field, post, seen} = pressed.dataset;
+  const {field, post, seen, method = 'POST'} = pressed.dataset;
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {...sent, body, key: newKey()};
@@ -204,7 +211,7 @@ async function send() {
     return;
   }
   const answer = await fetch(post, {
-    method: 'POST', headers: {'Content-Type': 'application/json', 'X-Requested-With': 'console', 'Idempotency-Key': request.key, 'If-Match': seen ? `"${seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
+    method, headers: {'Content-Type': 'application/json', 'X-Requested-With': 'console', 'Idempotency-Key': request.key, 'If-Match': seen ? `"${seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
   }).catch(() => undefined);
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);

@@ -1,7 +1,8 @@
-// The forms that create a model, register a version, begin a freeze and edit a policy.
+// The forms that create a model, register a version, edit, rename or delete either, begin a freeze and edit a policy.
 const form = document.querySelector('form.form');
 const fault = form.querySelector('[role=alert]');
 const field = name => form.elements[name].value.trim();
+const items = name => field(name).split(/[\s,]+/).filter(item => item);
 const OWN = {'X-Requested-With': 'console'};
 const AGAIN = 'Press the button once more';
 const DOUBT = 'may have taken effect';
@@ -10,6 +11,7 @@ const DOUBT = 'may have taken effect';
 
 function refusal(status, said) {
   if (status === 401) return new Error('Your sign-in has ended. Sign in again in another tab, and press the button once more');
+  if (status === 412 && form.dataset.revision) return new Error('This has changed since you opened the page, so your change was not made. Copy what you typed, and reload the page');
   if (status === 412) return new Error(`Somebody changed this a moment ago, so your change was not made. ${AGAIN} to check it again`);
   return new Error(said?.detail ?? `The node answers ${status}`);
 }
@@ -26,11 +28,15 @@ let unsettled = {};
 
 // The same again after no answer is the same request, with its first condition, and takes effect once.
 async function change(method, path, body, condition) {
-  const text = JSON.stringify(body);
+  const text = JSON.stringify([path, body]);
   if (unsettled.text !== text) unsettled = {...unsettled, text, condition, key: crypto.getRandomValues(new Uint32Array(4)).join('-')};
   const {status, said} = await ask(method, path, body, {'Idempotency-Key': unsettled.key, ...unsettled.condition});
   // a proxy's login page comes with 200, too
-  if (status < 300 && said) return said;
+  if (status === 204 || (status < 300 && said)) {
+    // Back may restore this page with its script, and the same form is a new request then
+    unsettled = {};
+    return said;
+  }
   if (!(status >= 400) || (status >= 500 && !(said?.detail && [503, 507].includes(status)))) {
     unsettled.open ||= unsettled.key;
     throw new Error(`${said?.detail ?? 'This node gave no answer'}. The change ${DOUBT}. ${AGAIN}; it takes effect only once`);
@@ -191,8 +197,10 @@ async function newVersion() {
   onSubmit(async () => {
     const version = field('version');
     // a field called dataset would hide the form's own
-    const told = {parent: field('parent'), code: field('code'), dataset: field('data'), trainer: field('trainer'), run: field('run')};
-    const lineage = Object.fromEntries(Object.entries(told).filter(([, value]) => value));
+    const [dataset, ...datasets] = items('data');
+    const told = {parent: field('parent'), code: field('code'), dataset, datasets, trainer: field('trainer'), run: field('run'),
+      base: field('base'), features: items('features'), components: items('components')};
+    const lineage = Object.fromEntries(Object.entries(told).filter(([, value]) => value?.length));
     const body = {version, description: field('description'), ioSchema: typedSchema(), metrics: pairs('metrics'), lineage: {...lineage, parameters: pairs('parameters')}};
     const {file, missing} = isOnnx() ? await inspect() : {};
     if (missing) throw new Error(`${file.name} keeps weights in ${missing}; choose both files${missing.includes('/') ? ' with althing version register, since a browser sends no folders' : ''}`);
@@ -211,6 +219,44 @@ async function newVersion() {
       progress('', 0, 0);
     }
     return `/console/models/${model}`;
+  });
+}
+
+// ---- editing, renaming and deleting ----
+
+const asShown = () => ({'If-Match': `"${form.dataset.revision}"`});
+
+// Sends only what was changed, so that the rest keeps its exact text and others' changes of it.
+function edit() {
+  const {path} = form.dataset;
+  const changed = input => input && input.value !== input.defaultValue;
+  onSubmit(async () => {
+    const rows = [...form.querySelectorAll('.tag')].map(row => ({key: row.dataset.key, text: row.querySelector('textarea'), removed: row.querySelector('input').checked}));
+    const tags = {...Object.fromEntries(rows.filter(row => !row.removed && changed(row.text)).map(row => [row.key, row.text.value])), ...pairs('tags')};
+    const untag = rows.filter(row => row.removed && !Object.hasOwn(tags, row.key)).map(row => row.key);
+    const texts = ['description', 'owner'].filter(name => changed(form.elements[name])).map(name => [name, field(name)]);
+    if (texts.length || untag.length || Object.keys(tags).length) await change('PATCH', `/v1${path}`, {...Object.fromEntries(texts), tags, untag}, asShown());
+    return `/console${path}`;
+  });
+}
+
+function rename() {
+  const {path} = form.dataset;
+  onSubmit(async () => {
+    const to = field('to');
+    if (to === form.elements.to.defaultValue) throw new Error('This is its present name; type another');
+    await change('POST', `/v1${path}/rename`, {to}, asShown());
+    return `/console${path.replace(/[^/]+$/, to)}`;
+  });
+}
+
+function remove() {
+  const {path} = form.dataset;
+  const [, , model, , version] = path.split('/');
+  onSubmit(async () => {
+    if (field('confirmed') !== (version ?? model)) throw new Error(`To confirm, type ${version ?? model}`);
+    await change('DELETE', `/v1${path}${field('reason') && `?reason=${encodeURIComponent(field('reason'))}`}`, undefined, asShown());
+    return version ? `/console/models/${model}` : '/console/models';
   });
 }
 
@@ -234,7 +280,7 @@ function newFreeze() {
   onSubmit(async () => {
     const boxes = [...form.querySelectorAll('[name=region]')];
     const regions = boxes.filter(box => box.checked).map(box => box.value);
-    const models = field('models').split(/[\s,]+/).filter(name => name);
+    const models = items('models');
     // the node takes an empty list for all
     if (!regions.length) throw new Error('Choose at least one region');
     if (field('models') && !models.length) throw new Error('Name the models, or leave the field empty');
@@ -334,4 +380,4 @@ function editPolicy() {
   recheck();
 }
 
-({'new-model': newModel, register: newVersion, freeze: newFreeze, policy: editPolicy})[form.getAttribute('id')]();
+({'new-model': newModel, register: newVersion, edit, rename, delete: remove, freeze: newFreeze, policy: editPolicy})[form.getAttribute('id')]();

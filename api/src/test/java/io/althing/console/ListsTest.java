@@ -2,10 +2,15 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
+import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
+import io.althing.registry.Origin;
 import io.althing.registry.RolloutId;
+import io.althing.registry.TagText;
 import io.althing.registry.Town;
+import io.althing.registry.VersionId;
 import io.althing.resource.Reply;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
@@ -13,7 +18,9 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ListsTest {
     private static final String FIRST = id(999);
     private static final Pattern LINE = Pattern.compile("<tr><td><a href=\"/console/\\w+/([^\"]+)\"");
-    private static final Pattern NEXT = Pattern.compile("href=\"([^\"]+)\">(More models|Older rollouts)<");
+    private static final Pattern NEXT = Pattern
+            .compile("href=\"([^\"]+)\">(More models|More versions|Older rollouts)<");
 
     @AutoClose
     private TestRegion region;
@@ -95,6 +103,78 @@ class ListsTest {
 
         assertThat(listed("/console/models?owner=r%26d")).isEqualTo(names);
         assertThat(listed("/console/models?owner=olga")).containsExactly("digits");
+    }
+
+    @Test
+    void models_are_found_by_title_tags_and_day_in_each_order() {
+        List<String> names = IntStream.range(100, 160).mapToObj(i -> "a-" + i).toList();
+        names.forEach(name -> region.propose(Town.OPERATOR, new CatalogCommand.AddModel(new ModelName(name),
+                Optional.empty(), "Risk", "ben",
+                List.of(new TagText("tier", name.substring(2)), new TagText("teams", "a,b")))));
+
+        assertThat(listed("/console/models?q=risk&sort=oldest")).isEqualTo(names);
+        assertThat(listed("/console/models?q=risk&sort=newest")).isEqualTo(names.reversed());
+        assertThat(listed("/console/models?tag=tier&sort=name:desc")).isEqualTo(names.reversed());
+        assertThat(listed("/console/models?tag=tier%3E157,+teams=a%5C,b&q=9")).containsExactly("a-159");
+        assertThat(listed("/console/models?until=2001-01-01")).isEmpty();
+        assertThat(listed("/console/models?from=churn")).containsExactly("digits");
+        assertThat(page("/console/models/a-100")).contains("tier=100");
+
+        ModelName titled = ModelName.of("Fraud (cards)");
+        region.propose(Town.OPERATOR,
+                new CatalogCommand.AddModel(titled, Optional.of("Fraud (cards)"), "", "ben", List.of()));
+        assertThat(page("/console/models?q=(CARDS)")).contains("Fraud (cards)");
+        assertThat(page("/console/models/" + titled)).contains("Fraud (cards)");
+    }
+
+    @Test
+    void versions_are_searched_and_ordered_across_pages() {
+        var plain = Town.version(Town.V1);
+        List<String> all = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            var lineage = new Lineage(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                    Optional.empty(), new TreeMap<>(Map.of("depth", "" + i)));
+            region.propose(Town.OPERATOR,
+                    new CatalogCommand.AddVersion(new ModelName("churn"), Optional.of(new VersionId("n" + i)), "",
+                            plain.artifacts(), plain.ioSchema(), lineage, new TreeMap<>(Map.of("loss", "" + (60 - i))),
+                            Origin.NONE, List.of(new TagText("odd", "" + i % 2))));
+            all.add("churn/versions/n" + i);
+        }
+
+        assertThat(listed("/console/versions")).hasSize(62).doesNotHaveDuplicates();
+        assertThat(listed("/console/versions?model=churn")).isEqualTo(all.reversed());
+        assertThat(listed("/console/versions?metric=loss%3E5&sort=metric:loss")).isEqualTo(all.subList(0, 55));
+        assertThat(listed("/console/versions?name=N5&tag=odd=0&parameter=depth%3C52")).containsExactly(all.get(50));
+        assertThat(listed("/console/versions?stage=production,rolled+back")).containsExactly("digits/versions/v1");
+        assertThat(listed("/console/versions?until=2001-01-01")).isEmpty();
+    }
+
+    @Test
+    void a_wrong_search_is_explained_beside_the_form() {
+        Map.of("versions?metric=auc%3Ehigh", "needs a number", "versions?model=dig", "give its whole name",
+                "versions?from=x", "another order", "versions?features=clicks", "is not NAME:VERSION",
+                "models?sort=metric:auc", "not an order of models", "models?since=2026-02-02&until=2026-02-01",
+                "swap them")
+                .forEach((address, words) -> assertThat(page("/console/" + address)).contains(words, ">Search<"));
+    }
+
+    @Test
+    void a_new_model_does_not_inherit_the_rollouts_of_its_name() {
+        assertThat(page("/console/models/digits")).contains("What served where", "Success in the last");
+        region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"retired\"}");
+        Moves.confirm(region, Town.AP);
+        assertThat(page("/console/models/digits/rename")).contains("only by an admin");
+        region.propose(Town.ADMIN,
+                new CatalogCommand.RenameModel(Town.DIGITS, new ModelName("figures"), Optional.empty()));
+        assertThat(listed("/console/rollouts?model=digits")).containsExactly(FIRST);
+        region.propose(Town.ADMIN, new Command.CreateModel(Town.DIGITS, "", "bob"));
+
+        for (String address : List.of("models", "models/digits", "rollouts?owner=bob", "rollouts?model=digits")) {
+            assertThat(page("/console/" + address)).doesNotContain(FIRST, "What served where", "Success in the last");
+        }
+        assertThat(page("/console/models/figures/versions/v1")).contains("as digits v1",
+                "/console/rollouts?q=digits+v1");
+        assertThat(listed("/console/rollouts?q=digits+v1")).containsExactly(FIRST);
     }
 
     @Test

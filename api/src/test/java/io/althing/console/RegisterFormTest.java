@@ -50,10 +50,11 @@ class RegisterFormTest {
             browser.await("document.body.innerText.includes('Read from echo.onnx')");
             browser.type("[name=version]", "v1");
             browser.type("[name=metrics]", "accuracy = 0.9");
+            browser.type("[name=features]", "clicks:12, views:3");
             browser.press("Register");
             browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
             browser.follow("v1");
-            assertThat(browser.text()).contains("by olga", "accuracy\t0.9", "input x\tBYTES [7]",
+            assertThat(browser.text()).contains("by olga", "clicks:12 views:3", "accuracy\t0.9", "input x\tBYTES [7]",
                     Sha256.of(Files.readAllBytes(model)).value());
             requireDigestsOfAnyLength(browser);
         }

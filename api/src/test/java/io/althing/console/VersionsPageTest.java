@@ -7,12 +7,17 @@ import io.althing.registry.Blob;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.CatalogStoryTest;
 import io.althing.registry.Command;
+import io.althing.registry.Dependency;
 import io.althing.registry.IoSchema;
 import io.althing.registry.JournalRef;
+import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
+import io.althing.registry.Origin;
 import io.althing.registry.Papers;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
+import io.althing.registry.TagText;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
@@ -22,6 +27,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,5 +151,81 @@ class VersionsPageTest {
         assertThat(page("/console/models/digits/compare?a=3&b=4"))
                 .contains("by adam", "without files", "without signature")
                 .doesNotContain(">Roll out<", "not in enough regions");
+    }
+
+    @Test
+    void a_comparison_marks_fills_the_order_of_outputs_descriptions_and_tags() {
+        var outputs = Stream.of("label", "score").map(name -> new IoSchema.Tensor(name, "FP32", List.of(-1L))).toList();
+        Map.of("0", outputs, "NaN", outputs.reversed()).forEach((fill, order) -> region.propose(Town.OPERATOR,
+                new CatalogCommand.AddVersion(Town.DIGITS, Optional.of(new VersionId("f" + fill)), fill,
+                        Town.version(Town.V3).artifacts(),
+                        new IoSchema(List.of(new IoSchema.Tensor("x", "FP32", List.of(-1L)),
+                                new IoSchema.Tensor("age", "FP32", List.of(-1L), Optional.of(true), Optional.of(fill))),
+                                order),
+                        Lineage.unknown(), new TreeMap<>(), Origin.NONE, List.of(new TagText("flag" + fill, "")))));
+
+        assertThat(page("/console/models/digits/compare?a=f0&b=fNaN")).contains("Description <small>differs",
+                "flag0 <small>differs",
+                "input age <small>differs", "optional, fill", "outputs in order <small>differs",
+                "inputs in order</th>");
+    }
+
+    private void derive(ModelName model, String name, Optional<VersionId> from, List<Dependency> components) {
+        var plain = Town.version(Town.V3);
+        region.propose(Town.OPERATOR,
+                new Command.RegisterVersion(model, new VersionId(name), "", plain.artifacts(), plain.ioSchema(),
+                        new Lineage(Optional.empty(), Optional.empty(), from, Optional.of("run #7"),
+                                Optional.of("4f2a"), new TreeMap<>(),
+                                Optional.of(List.of(Sha256.of("data"))),
+                                Optional.of(List.of(new Dependency("clicks:12"))), Optional.of(components), from),
+                        plain.metrics()));
+    }
+
+    @Test
+    void lineage_is_linked_in_both_directions() {
+        var ranker = new ModelName("ranker");
+        region.propose(Town.OPERATOR, new Command.CreateModel(ranker, "", "olga"));
+        derive(Town.DIGITS, "v1.1", Optional.of(Town.V1), List.of());
+        derive(ranker, "r1", Optional.empty(), List.of(Dependency.on(Town.DIGITS, Town.V1)));
+
+        assertThat(page("/console/models/digits/versions/v1")).containsSubsequence(">children<", "/versions/v1.1\"",
+                ">micro-versions<", "/versions/v1.1\"", ">component of<", "/ranker/versions/r1\"");
+        assertThat(page("/console/models/digits/compare?a=v2&b=v1.1")).containsSubsequence("parent <small>differs",
+                "/versions/v1\"",
+                "base <small>differs", "/versions/v1\"", "feature sets <small>differs", "datasets <small>differs");
+        String page = page("/console/models/ranker/versions/r1");
+        assertThat(page).containsSubsequence(">components<", "/digits/versions/v1\"");
+        assertThat(searches(page)).hasSize(4).allSatisfy(
+                found -> assertThat(found).contains(">ranker r1<", ">digits v1.1<").doesNotContain(">digits v2<"));
+    }
+
+    @Test
+    void a_version_with_many_descendants_links_to_all() {
+        IntStream.range(0, 11).forEach(i -> derive(Town.DIGITS, "v1." + i, Optional.of(Town.V1), List.of()));
+        IntStream.range(0, 50).forEach(i -> derive(Town.DIGITS, "other" + i, Optional.empty(), List.of()));
+
+        assertThat(searches(page("/console/models/digits/versions/v1")))
+                .filteredOn(found -> found.contains(">digits v1.9<")).hasSize(2);
+    }
+
+    private List<String> searches(String page) {
+        return Pattern.compile("/console/versions\\?[^\"]+").matcher(page).results()
+                .map(link -> page(link.group().replace("&amp;", "&"))).toList();
+    }
+
+    @Test
+    void a_refusal_is_said_before_anything_is_typed() {
+        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+        String model = "/console/models/digits";
+
+        assertThat(page(model + "/versions/v1")).contains("ap-south: production").doesNotContain("Mark as");
+        for (String act : List.of("/rename", "/delete", "/versions/v1/rename", "/versions/v1/delete")) {
+            assertThat(page(model + act)).contains("it is served in ap-south").doesNotContain("class=\"form\"");
+        }
+        for (String act : List.of("/edit", "/versions/v1/edit", "/versions/v2/rename", "/versions/v2/delete")) {
+            assertThat(page(model + act)).contains("class=\"form\"");
+            assertThat(region.as(Town.APPROVER).get(model + act).body()).contains("needs the role operator")
+                    .doesNotContain("class=\"form\"");
+        }
     }
 }

@@ -1,0 +1,125 @@
+package io.althing.console;
+
+import io.althing.catalog.ModelEntry;
+import io.althing.catalog.VersionEntry;
+import io.althing.registry.Actor;
+import io.althing.registry.Applied;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
+import io.althing.registry.ModelName;
+import io.althing.registry.NodeId;
+import io.althing.registry.Outcome;
+import io.althing.registry.Proposal;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Table;
+import io.althing.registry.TableScan;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.Registry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * The form that edits, renames or deletes a model or a version.
+ *
+ * @param version empty for the model itself
+ * @param refusal what the registry would answer this reader now; empty if it would accept
+ * @param aliases those that follow a rename and go with a deletion
+ * @param versions how many go with the model; 0 unless that is to be deleted
+ */
+public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<VersionEntry> version,
+        Optional<String> refusal, List<String> aliases, long versions) {
+    private static final Registry DRY_RUN = new Registry((key, statement, signature) -> false);
+    /** Stands in for the new name, which is not typed yet. */
+    private static final String UNUSED = "unused-5f0c9b1e7a2d4c68";
+
+    public EditPage {
+        aliases = List.copyOf(aliases);
+    }
+
+    /** Each is the last part of its page's address. */
+    public enum Act {
+        EDIT("Edit"), RENAME("Rename"), DELETE("Delete");
+
+        private final String label;
+
+        Act(String label) {
+            this.label = label;
+        }
+
+        public String label() {
+            return label;
+        }
+    }
+
+    /** What an address names. */
+    record Wanted(Act act, ModelName model, Optional<VersionId> version) {
+        private Command command() {
+            return switch (act) {
+                case EDIT -> version.<Command>map(
+                        one -> new CatalogCommand.EditVersion(model, one, Optional.of(""), List.of(), List.of()))
+                        .orElseGet(() -> new CatalogCommand.EditModel(model, Optional.of(""), Optional.empty(),
+                                List.of(), List.of()));
+                case RENAME -> version
+                        .<Command>map(one -> new CatalogCommand.RenameVersion(model, one, new VersionId(UNUSED)))
+                        .orElseGet(
+                                () -> new CatalogCommand.RenameModel(model, new ModelName(UNUSED), Optional.empty()));
+                case DELETE -> version.<Command>map(one -> new CatalogCommand.DeleteVersion(model, one, ""))
+                        .orElseGet(() -> new CatalogCommand.DeleteModel(model, ""));
+            };
+        }
+    }
+
+    static Optional<EditPage> of(RegistryState state, Wanted wanted, PageLayout layout, NodeId node, Instant now) {
+        ModelName name = wanted.model();
+        Optional<VersionEntry> version = wanted.version().flatMap(one -> VersionEntry.find(state, name, one));
+        return ModelEntry.find(state, name).filter(model -> version.isPresent() == wanted.version().isPresent())
+                .map(model -> {
+                    var proposal = new Proposal("console", onAnyModel(layout.actor()), node, Optional.empty(),
+                            wanted.command());
+                    Optional<String> refusal = DRY_RUN.decide(state, proposal,
+                            new Applied(0, now, now)) instanceof Outcome.Rejected rejected
+                                    ? Optional.of(rejected.rejection().detail())
+                                    : Optional.empty();
+                    boolean counted = refusal.isEmpty() && proposal.command() instanceof CatalogCommand.DeleteModel;
+                    return new EditPage(layout.about(name), wanted.act(), model, version, refusal,
+                            state.all(Table.ALIASES, name + "/").stream()
+                                    .filter(alias -> wanted.version().map(alias.version()::equals).orElse(true))
+                                    .map(alias -> alias.name().value()).toList(),
+                            counted ? TableScan.of(state, Table.VERSIONS_BY_STAGE, name + "/").count() : 0);
+                });
+    }
+
+    /** A limit to some models would refuse {@link #UNUSED}; {@link PageLayout#registers} checks it for the model itself. */
+    private static Actor onAnyModel(Actor actor) {
+        return new Actor(actor.id(), actor.kind(), actor.region(), actor.roles(), actor.method(), actor.onBehalfOf(),
+                actor.limits().filter(limits -> !limits.regions().isEmpty())
+                        .map(limits -> new Actor.Limits(List.of(), limits.regions())));
+    }
+
+    public String modelName() {
+        return model.model().name().value();
+    }
+
+    public Optional<String> versionName() {
+        return version.map(entry -> entry.version().version().value());
+    }
+
+    /** Below {@code /console} and {@code /v1}. */
+    public String path() {
+        return "/models/" + modelName() + versionName().map(name -> "/versions/" + name).orElse("");
+    }
+
+    public String description() {
+        return version.map(entry -> entry.version().description()).orElse(model.model().description());
+    }
+
+    public SortedMap<String, String> tags() {
+        return version.map(VersionEntry::tags).orElse(model.tags());
+    }
+
+    public long revision() {
+        return version.map(VersionEntry::revision).orElse(model.revision());
+    }
+}

@@ -1,0 +1,31 @@
+package io.althing.console;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * As many tags, metrics or parameters as fit into a line of a list.
+ *
+ * @param more how many are left out
+ */
+public record Pairs(List<String> shown, int more) {
+    private static final int MOST = 5;
+    private static final int LONGEST = 60;
+
+    public Pairs {
+        shown = List.copyOf(shown);
+    }
+
+    /** @param asked what the reader searches for; names in it come first */
+    public static Pairs of(Map<String, String> all, String asked) {
+        return new Pairs(all.keySet().stream().sorted(Comparator.comparing(name -> !asked.contains(name))).limit(MOST)
+                .map(name -> name + "=" + brief(all.getOrDefault(name, ""))).toList(), Math.max(0, all.size() - MOST));
+    }
+
+    private static String brief(String value) {
+        return value.codePointCount(0, value.length()) > LONGEST
+                ? value.substring(0, value.offsetByCodePoints(0, LONGEST)) + "…"
+                : value;
+    }
+}

@@ -1,0 +1,87 @@
+package io.althing.console;
+
+import io.althing.registry.Dependency;
+import io.althing.registry.Dependents;
+import io.althing.registry.Lineage;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import io.althing.registry.VersionRef;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Something that a version is made of, or that is made from it.
+ *
+ * @param kind such as parent or children
+ * @param address of its page, or of the versions that share it
+ */
+public record Relative(String kind, String words, Optional<String> address) {
+    private static final int MOST = 10;
+
+    static List<Relative> madeOf(RegistryState state, ModelVersion version) {
+        Lineage lineage = version.lineage();
+        return Stream.of(lineage.parent().stream().map(parent -> parent(state, version, parent)),
+                lineage.base().stream().map(base -> version("base", version, new VersionRef(version.model(), base))),
+                lineage.allComponents().stream().sorted().map(part -> version("components", version, part.ref())),
+                lineage.allFeatures().stream().sorted().map(set -> shared("feature sets", "features", set.value())),
+                lineage.allDatasets().stream().map(data -> shared("datasets", "dataset", data.value())),
+                lineage.code().stream().map(code -> shared("code", "code", code)),
+                lineage.run().stream().map(run -> shared("run", "run", run)),
+                lineage.trainer().stream().map(trainer -> new Relative("trainer", trainer, Optional.empty())))
+                .flatMap(each -> each).toList();
+    }
+
+    /**
+     * No index has the children, so they are looked for among a few versions.
+     *
+     * @param newest the model's newest versions, and {@code more} whether it has others
+     */
+    static List<Relative> madeFrom(RegistryState state, ModelVersion version, List<String> newest, boolean more) {
+        Dependency itself = Dependency.on(version.model(), version.version());
+        Stream<VersionRef> children = newest.stream()
+                .flatMap(name -> state.get(Table.VERSIONS, Table.key(version.model(), name)).stream())
+                .filter(other -> isParent(version, other)).map(child -> new VersionRef(child.model(), child.version()));
+        String ofModel = "model=" + version.model();
+        return Stream.of(
+                some("children", version, children, ofModel + "&parent=" + version.version(),
+                        more && !newest.contains(version.version().value())),
+                some("micro-versions", version, Dependents.OF_BASE.of(state, itself),
+                        ofModel + "&base=" + version.version(), false),
+                some("component of", version, Dependents.OF_COMPONENT.of(state, itself), "component=" + itself, false))
+                .flatMap(each -> each).toList();
+    }
+
+    private static Stream<Relative> some(String kind, ModelVersion of, Stream<VersionRef> found, String query,
+            boolean incomplete) {
+        List<VersionRef> first = found.limit(MOST + 1).toList();
+        return Stream.concat(first.stream().limit(MOST).map(ref -> version(kind, of, ref)),
+                Stream.of(new Relative(kind, "Search for all", Optional.of(VersionList.PATH + "?" + query)))
+                        .filter(link -> incomplete || first.size() > MOST));
+    }
+
+    /** A later version may have taken the parent's name. */
+    private static boolean isParent(ModelVersion parent, ModelVersion child) {
+        return child.lineage().parent().equals(Optional.of(parent.version()))
+                && !parent.version().equals(child.version())
+                && !parent.createdAt().isAfter(child.createdAt());
+    }
+
+    private static Relative parent(RegistryState state, ModelVersion child, VersionId name) {
+        var ref = new VersionRef(child.model(), name);
+        return state.get(Table.VERSIONS, ref.key()).filter(parent -> isParent(parent, child)).isPresent()
+                ? version("parent", child, ref)
+                : new Relative("parent", name + " (renamed or deleted)", Optional.empty());
+    }
+
+    private static Relative version(String kind, ModelVersion of, VersionRef ref) {
+        return new Relative(kind, (ref.model().equals(of.model()) ? "" : ref.model() + " ") + ref.version(),
+                Optional.of("/console/models/" + ref.model() + "/versions/" + ref.version()));
+    }
+
+    private static Relative shared(String kind, String field, String value) {
+        return new Relative(kind, value, Optional.of(VersionList.PATH + "?" + field + "=" + Search.encoded(value)));
+    }
+}

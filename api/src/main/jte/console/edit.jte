@@ -1,0 +1,34 @@
+@import io.althing.console.Assets
+@import io.althing.console.EditPage
+@import io.althing.page.Words
+@param EditPage page
+!{var name = page.versionName().orElse(page.modelName());}
+!{var aliases = String.join(", ", page.aliases());}
+@template.console.layout(layout = page.layout(), content = @`
+<h1>${page.act().label()} <a href="/console${page.path()}">${page.modelName()}@if(page.version().isPresent()) ${name}@endif</a></h1>
+@if(!page.layout().registers())<p>This needs the role operator for ${page.modelName()}. Ask an operator, or an administrator for a token: <code>althing token issue YOU --role operator</code></p>
+@elseif(page.refusal().isPresent())<section class="needs"><h2>Not possible now</h2><p>${page.refusal().get()}</p></section>
+@else
+<section><form id="${Words.of(page.act())}" class="form" autocomplete="off" data-path="${page.path()}" data-revision="${page.revision()}">
+@if(page.act() == EditPage.Act.EDIT)
+<label>Description <textarea name="description" rows="3">&#10;${page.description()}</textarea></label>
+@if(page.version().isEmpty())<label>Owner <input name="owner" value="${page.model().model().owner()}" required></label>@endif
+@for(var tag : page.tags().entrySet())
+<div class="tag" data-key="${tag.getKey()}"><label>Tag ${tag.getKey()} <textarea rows="${Math.clamp(tag.getValue().lines().count(), 1, 8)}" spellcheck="false">&#10;${tag.getValue()}</textarea></label>
+<label><input type="checkbox" aria-label="Remove ${tag.getKey()}"> Remove</label></div>
+@endfor
+<label>New tags, NAME=VALUE on each line <textarea name="tags" rows="3" spellcheck="false" autocapitalize="off"></textarea></label>
+@if(page.version().isEmpty())<p class="note">Policies may choose a model by its tags.</p>@endif
+@elseif(page.act() == EditPage.Act.RENAME)
+<label>New name <input name="to" value="${name}" required autofocus autocapitalize="off" aria-describedby="effect"></label>
+<p class="note" id="effect">Programs and links that use the present name stop working. Rollouts and audit entries stay under it.@if(!aliases.isEmpty()) These aliases follow: ${aliases}.@endif</p>
+@else
+<div>This deletes ${name}@if(page.versions() > 0) and its ${page.versions() == 1 ? "version" : page.versions() + " versions"}@endif, and cannot be undone.@if(!aliases.isEmpty()) These aliases are deleted too: ${aliases}.@endif Rollouts and audit entries stay.</div>
+<label>Why <input name="reason" maxlength="1000"></label>
+<label>Type ${name} to confirm <input name="confirmed" required autocapitalize="off"></label>
+@endif
+<p class="bad" role="alert"></p>
+<div class="actions"><button class="${page.act() == EditPage.Act.DELETE ? "stop" : "go"}">${page.act() == EditPage.Act.EDIT ? "Save" : page.act().label()}</button><a class="button" href="/console${page.path()}">Cancel</a></div></form></section>
+<script type="module" src="${Assets.address("forms.js")}"></script>
+@endif
+`)

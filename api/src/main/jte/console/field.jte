@@ -1,0 +1,5 @@
+@param String label
+@param String name
+@param String example = null
+@param io.althing.console.Search search
+<label>${label} <input name="${name}" value="${search.text(name)}" placeholder="${example}" autocapitalize="off"></label>

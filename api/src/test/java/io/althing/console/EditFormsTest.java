@@ -1,0 +1,102 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.catalog.ModelEntry;
+import io.althing.http.Settings;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.TagText;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import io.althing.store.Consistency;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The forms that edit, rename and delete, in a real browser. */
+class EditFormsTest {
+    @AutoClose
+    private TestRegion region;
+    @AutoClose
+    private Chromium browser;
+
+    @BeforeEach
+    void signIn(@TempDir Path data, @TempDir Path profile) throws Exception {
+        region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+        region.propose(Town.OPERATOR, new CatalogCommand.AddModel(Town.DIGITS, Optional.empty(), "", "olga",
+                List.of(new TagText("kept", "\na\r\nb "), new TagText("old", "1"), new TagText("tier", "1"))));
+        Moves.register(region, Town.V1);
+        browser = Chromium.started(profile);
+        browser.open(
+                region.base().resolve("/console/signin?next=/console/models/digits#" + Town.OPERATOR.id()).toString());
+        arrive("/digits");
+    }
+
+    private void arrive(String path) throws Exception {
+        browser.await("location.pathname === '/console/models" + path + "' && document.readyState === 'complete'");
+    }
+
+    @Test
+    void an_edit_keeps_the_other_tags_and_does_not_overwrite_a_later_change() throws Exception {
+        browser.follow("Edit");
+        browser.type("[name=owner]", "growth");
+        browser.type("[data-key=tier] textarea", "2");
+        browser.type("[name=tags]", "team = risk");
+        browser.value("document.querySelector('[data-key=old] input').click()");
+        browser.press("Save");
+        arrive("/digits");
+        ModelEntry saved = region.store().read(new Consistency.Local(), state -> ModelEntry.find(state, Town.DIGITS))
+                .join().value().orElseThrow();
+        assertThat(saved.model().owner()).isEqualTo("growth");
+        assertThat(saved.tags()).isEqualTo(Map.of("kept", "\na\r\nb ", "tier", "2", "team", "risk"));
+
+        browser.follow("Edit");
+        region.as(Town.ADMIN).patch("/v1/models/digits", "{\"description\": \"theirs\"}");
+        browser.type("[name=description]", "mine");
+        browser.press("Save");
+        browser.await("document.body.innerText.includes('changed since you opened the page')");
+        browser.requireAccessible("edit");
+    }
+
+    @Test
+    void a_version_is_staged_and_renamed_and_goes_with_its_model() throws Exception {
+        browser.follow("v1");
+        browser.press("Mark as staged");
+        browser.press("Mark as staged");
+        browser.await("document.querySelector('.state').textContent === 'staged'");
+        browser.follow("Rename");
+        browser.type("[name=to]", "january");
+        browser.press("Rename");
+        arrive("/digits/versions/january");
+
+        browser.follow("digits");
+        browser.follow("Delete");
+        assertThat(browser.text()).contains("deletes digits and its version");
+        browser.type("[name=confirmed]", "yes");
+        browser.press("Delete");
+        browser.await("document.body.innerText.includes('To confirm, type digits')");
+        browser.type("[name=confirmed]", "digits");
+        browser.press("Delete");
+        arrive("");
+        assertThat(browser.text()).contains("No model yet");
+    }
+
+    @Test
+    void a_form_that_outlives_its_success_sends_a_new_request() throws Exception {
+        browser.open(region.base().resolve("/console/new-model").toString());
+        browser.await("document.forms['new-model']");
+        browser.value(
+                "navigation.onnavigate = event => { event.preventDefault(); window.done = (window.done ?? 0) + 1; }");
+        browser.type("[name=model]", "echo");
+        for (int time = 1; time <= 2; time++) {
+            browser.press("Create");
+            browser.await("window.done === " + time);
+            assertThat(region.as(Town.OPERATOR).delete("/v1/models/echo").status()).isEqualTo(204);
+        }
+    }
+}
