@@ -5,6 +5,10 @@
 @template.console.edits(address = "/console/models/" + page.model().name())</div>
 <p class="lead">${page.model().description()}</p>
 @if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${tag.getValue()}</span> @endfor</p>@endif
+@if(page.segments().held().isPresent())
+!{var held = page.segments().held().get();}
+<p>The segment ${held.name()} of <a href="/console/models/${held.model().value()}">${held.model().value()}</a>: in each region that serves both, this model answers the users whose ${held.attribute()} is ${String.join(" or ", held.values())}.</p>
+@endif
 <p>Owner ${page.model().owner()}, since @template.console.time(at = page.model().createdAt()).
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
@@ -12,6 +16,11 @@
 @if(!page.layout().operates())<p class="note">"Roll out" needs the role operator for this model, and a token that is not limited to regions.@if(!page.recall().allowed()) A rollback or a stop needs that role in at least one region.@endif</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
+@endif
+@if(!page.segments().own().isEmpty())
+<section aria-labelledby="segments"><h2 id="segments">Segments</h2>
+<p class="note">A segment's model answers its users in each region that serves both models. Gateways try the segments in this order.</p>
+@for(var segment : page.segments().own())<p><a href="/console/models/${segment.servedBy().value()}">${segment.servedBy().value()}</a>: users whose ${segment.attribute()} is ${String.join(" or ", segment.values())}</p>@endfor</section>
 @endif
 @if(!page.chart().wide().isEmpty())
 <section aria-labelledby="history"><h2 id="history">What served where</h2><figure class="for-desks">$unsafe{page.chart().wide()}</figure><figure class="for-phones">$unsafe{page.chart().narrow()}</figure></section>
@@ -29,7 +38,7 @@
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet. Press "New version", or run <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
 <div class="wide"><table class="stacked"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">State</th><th scope="col">Serves in</th>
-@for(String metric : page.metrics())<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made from</th></tr></thead><tbody>
+@for(String metric : page.metrics())<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>
 @for(var entry : page.versions())
 !{var version = entry.version();}
 <tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div>

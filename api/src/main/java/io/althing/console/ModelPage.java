@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.registry.Segment;
 import io.althing.catalog.ModelEntry;
 import io.althing.catalog.VersionEntry;
 import io.althing.history.Happened;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
-public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, List<VersionEntry> versions, boolean more,
+public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, Segments segments,
+        List<VersionEntry> versions, boolean more,
         List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
     /** The width of a digit in the chart's labels, in pixels. */
@@ -50,6 +52,13 @@ public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, List
         rates = List.copyOf(rates);
     }
 
+    /** @param held the segment of another model whose users this one answers */
+    public record Segments(List<Segment> own, Optional<Segment> held) {
+        public Segments {
+            own = List.copyOf(own);
+        }
+    }
+
     /** What served where, as SVG for wide windows and for phones; empty if nothing did. */
     public record Chart(String wide, String narrow) {
         static final Chart NONE = new Chart("", "");
@@ -58,6 +67,7 @@ public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, List
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
         return ModelEntry.find(state, name)
                 .map(model -> new ModelPage(layout.about(name), Recall.of(state, name, layout), model,
+                        new Segments(Segment.of(state, name), Segment.heldBy(state, name)),
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
@@ -168,15 +178,15 @@ public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, List
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
-        return new ModelPage(layout, recall, entry, newest, olderOnes, serving, chart, rates, unread);
+        return new ModelPage(layout, recall, entry, segments, newest, olderOnes, serving, chart, rates, unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(layout, recall, entry, versions, more, serving, chart, lately, unread);
+        return new ModelPage(layout, recall, entry, segments, versions, more, serving, chart, lately, unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(layout, recall, entry, versions, more, serving, chart, rates, why);
+        return new ModelPage(layout, recall, entry, segments, versions, more, serving, chart, rates, why);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -195,7 +205,7 @@ public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, List
                         .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
-        return new ModelPage(layout, recall, entry, versions, more, serving,
+        return new ModelPage(layout, recall, entry, segments, versions, more, serving,
                 regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
                 rates, unread);
     }

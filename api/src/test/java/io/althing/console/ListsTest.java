@@ -253,4 +253,14 @@ class ListsTest {
         }
         assertThat(page("/console/models/digits")).contains("/console/rollouts?model=digits");
     }
+
+    @Test
+    void a_model_and_its_segment_lead_to_each_other() {
+        region.propose(Town.ADMIN, new Command.CreateModel(new ModelName("digits.paying"), "", "olga"));
+        region.propose(Town.ADMIN,
+                new CatalogCommand.CreateSegment(Town.DIGITS, "paying", "plan", List.of("gold", "pro")));
+
+        assertThat(page("/console/models/digits")).contains("/console/models/digits.paying\"", "plan is gold or pro");
+        assertThat(page("/console/models/digits.paying")).contains("/console/models/digits\"", "plan is gold or pro");
+    }
 }
