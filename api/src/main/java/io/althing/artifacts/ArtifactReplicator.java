@@ -1,10 +1,14 @@
 package io.althing.artifacts;
 
+import io.althing.registry.Index;
 import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
+import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.VersionId;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
@@ -220,19 +224,22 @@ public final class ArtifactReplicator implements AutoCloseable {
     /** Gives the nanoseconds spent on reading. */
     private long lookThroughAll() throws InterruptedException {
         read(state -> Datasets.named(state).toList()).forEach(this::see);
-        return lookThrough(Table.VERSIONS, (state, versions) -> confirmation.unfinished(state, versions).map(this::job))
-                + lookThrough(Table.FILES, (state, files) -> files.filter(file -> !confirmation.holds(file.digest()))
-                        .map(file -> job(file.path(), file.digest())));
+        return this.<ModelVersion>lookThrough((state, after) -> Index.Versions.WITH_FILES.rows(state, "", after),
+                (state, versions) -> confirmation.unfinished(state, versions).map(this::job))
+                + this.<StoredFile>lookThrough((state, after) -> TableScan.rows(state, Table.FILES, "", after),
+                        (state, files) -> files.filter(file -> !confirmation.holds(file.digest()))
+                                .map(file -> job(file.path(), file.digest())));
     }
 
-    private <T> long lookThrough(Table<T> table, BiFunction<RegistryState, Stream<T>, Stream<Job>> jobs)
+    private <T> long lookThrough(BiFunction<RegistryState, Optional<String>, Stream<RegistryState.Row<T>>> table,
+            BiFunction<RegistryState, Stream<T>, Stream<Job>> jobs)
             throws InterruptedException {
         long took = 0;
         Optional<String> last = Optional.empty();
         do {
             long began = System.nanoTime();
             Optional<String> after = last;
-            var rows = read(state -> state.range(table, "", after, PERSISTING));
+            var rows = read(state -> table.apply(state, after).limit(PERSISTING).toList());
             List<Job> found = read(state -> jobs.apply(state, rows.stream().map(RegistryState.Row::value)).toList());
             last = rows.size() < PERSISTING ? Optional.empty() : Optional.of(rows.getLast().key());
             took += System.nanoTime() - began;

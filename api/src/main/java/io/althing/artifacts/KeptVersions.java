@@ -1,5 +1,6 @@
 package io.althing.artifacts;
 
+import io.althing.registry.Index;
 import io.althing.registry.ActiveRollout;
 import io.althing.registry.Artifact;
 import io.althing.registry.ModelName;
@@ -44,7 +45,7 @@ public final class KeptVersions {
 
     /** The versions under a key's prefix that have files, read while the stream is consumed. */
     public static Stream<ModelVersion> withFiles(RegistryState state, String prefix) {
-        return TableScan.of(state, Table.VERSIONS, prefix).filter(version -> !version.artifacts().isEmpty());
+        return Index.Versions.WITH_FILES.of(state, prefix);
     }
 
     /** The kept versions of which a file is not among the held ones. */

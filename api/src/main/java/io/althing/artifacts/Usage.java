@@ -2,6 +2,7 @@ package io.althing.artifacts;
 
 import io.althing.registry.Artifact;
 import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.StoredFile;
@@ -10,6 +11,7 @@ import io.althing.registry.TableScan;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -42,18 +44,19 @@ public record Usage(List<OfModel> models, Amount storedFiles, Amount other, Amou
     public static Usage of(RegistryState state, ArtifactStore store, Set<Sha256> held, Optional<BigDecimal> price) {
         Set<Sha256> rest = new HashSet<>(held);
         List<OfModel> models = new ArrayList<>();
-        TableScan.of(state, Table.MODELS, "").forEach(model -> {
-            Set<Sha256> own = new HashSet<>();
-            var whole = new AtomicLong();
-            KeptVersions.withFiles(state, model.name() + "/").forEach(version -> {
-                version.artifacts().stream().map(Artifact::digest).filter(held::contains).forEach(own::add);
-                whole.addAndGet(KeptVersions.isWhole(version, held::contains) ? 1 : 0);
-            });
-            if (!own.isEmpty()) {
-                own.forEach(rest::remove);
-                models.add(new OfModel(model.name(), whole.get(), Amount.of(store, own.stream(), price)));
-            }
-        });
+        KeptVersions.withFiles(state, "").map(ModelVersion::model).distinct()
+                .sorted(Comparator.comparing(ModelName::value)).forEach(model -> {
+                    Set<Sha256> own = new HashSet<>();
+                    var whole = new AtomicLong();
+                    KeptVersions.withFiles(state, model + "/").forEach(version -> {
+                        version.artifacts().stream().map(Artifact::digest).filter(held::contains).forEach(own::add);
+                        whole.addAndGet(KeptVersions.isWhole(version, held::contains) ? 1 : 0);
+                    });
+                    if (!own.isEmpty()) {
+                        own.forEach(rest::remove);
+                        models.add(new OfModel(model, whole.get(), Amount.of(store, own.stream(), price)));
+                    }
+                });
         Amount files = Amount.of(store,
                 TableScan.of(state, Table.FILES, "").map(StoredFile::digest).filter(rest::remove), price);
         return new Usage(models, files, Amount.of(store, rest.stream(), price), Amount.of(store, held.stream(), price));

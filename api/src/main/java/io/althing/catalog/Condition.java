@@ -1,5 +1,6 @@
 package io.althing.catalog;
 
+import io.althing.registry.Index;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,15 @@ public final class Condition {
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** The only value for which it holds, if the {@link Index} lists tags with that. */
+    Optional<String> listedValue() {
+        return Optional.of(value).filter(text -> operator.startsWith("=") && number.isEmpty() && Index.lists(text));
     }
 
     static boolean all(List<Condition> conditions, Map<String, String> values) {

@@ -1,5 +1,6 @@
 package io.althing.catalog;
 
+import io.althing.registry.Index;
 import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
@@ -9,6 +10,7 @@ import io.althing.registry.TableScan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The models that meet all conditions.
@@ -38,13 +40,26 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
      */
     public Found<ModelEntry> page(RegistryState state, Optional<String> after, int size) {
         var selection = new Selection<Model>(order, after, size);
-        boolean asStored = order.by() == Order.By.NAME && !order.descending();
-        TableScan.rows(state, Table.MODELS, "", selection.after().filter(last -> asStored))
-                .map(RegistryState.Row::value).takeWhile(model -> !(asStored && selection.full()))
-                .forEach(model -> selection.offer(position(model),
-                        () -> Optional.of(model).filter(row -> matches(state, row))));
+        candidates(state, selection, model -> selection.offer(position(model),
+                () -> Optional.of(model).filter(row -> matches(state, row))));
         Found<Model> found = selection.page();
         return new Found<>(found.items().stream().map(model -> ModelEntry.of(state, model)).toList(), found.next());
+    }
+
+    /** May name a model twice. */
+    private void candidates(RegistryState state, Selection<Model> selection, Consumer<Model> each) {
+        Consumer<String> named = key -> state.get(Table.MODELS, key).ifPresent(each);
+        Optional<List<ModelName>> tagged = tags.stream()
+                .flatMap(tag -> tag.listedValue().flatMap(value -> Index.taggedModels(state, tag.name(), value))
+                        .stream())
+                .findFirst();
+        if (tagged.isPresent()) {
+            tagged.get().forEach(model -> named.accept(model.value()));
+        } else if (!selection.filledFrom(state, from -> Index.models(state, from), created, named)) {
+            boolean asStored = order.by() == Order.By.NAME && !order.descending();
+            TableScan.rows(state, Table.MODELS, "", selection.after().filter(last -> asStored))
+                    .map(RegistryState.Row::value).takeWhile(model -> !(asStored && selection.full())).forEach(each);
+        }
     }
 
     private String position(Model model) {

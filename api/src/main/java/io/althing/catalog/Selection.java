@@ -1,14 +1,24 @@
 package io.althing.catalog;
 
+import io.althing.registry.Index;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Keeps the first page of what it is offered, and no more. A position is text that sorts as the order wants, and that no two items share. */
 final class Selection<T> {
+    /** Seconds and milliseconds of a {@link #position}. */
+    private static final Pattern TIME = Pattern.compile("0{4}([0-9]{15})1([0-9]{3})");
+
     private final Order order;
     private final Optional<String> after;
     private final int size;
@@ -52,6 +62,33 @@ final class Selection<T> {
 
     Optional<String> after() {
         return after;
+    }
+
+    /** In the order of the newest first: the last millisecond in which an item of the page can be created. */
+    private long newest(Period period) {
+        long end = period.until().map(Index::millis).orElse(Long.MAX_VALUE);
+        return after.map(TIME::matcher).filter(Matcher::lookingAt)
+                .map(time -> Math.min(end, Long.parseLong(time.group(1) + time.group(2)))).orElse(end);
+    }
+
+    /** The keys of a list of the index, as long as an item that is created by their time can belong on the page. */
+    Stream<String> wanted(Stream<Index.Dated> list, Period period) {
+        long start = period.since().map(Index::millis).orElse(0L);
+        return list.takeWhile(entry -> entry.millis() >= start && !(order.equals(Order.NEWEST_FIRST) && full()
+                && position(Instant.ofEpochMilli(entry.millis() + 1)).compareTo(first.lastKey()) < 0))
+                .map(Index.Dated::key);
+    }
+
+    /**
+     * Reads a list by the time of creation, if the page is in that order and there is an index.
+     *
+     * @param list from a millisecond backwards
+     * @return whether the page is whole then
+     */
+    boolean filledFrom(RegistryState state, LongFunction<Stream<Index.Dated>> list, Period period,
+            Consumer<String> each) {
+        return order.equals(Order.NEWEST_FIRST) && Index.complete(state)
+                && Index.fills(size, wanted(list.apply(newest(period)), period), each);
     }
 
     Found<T> page() {

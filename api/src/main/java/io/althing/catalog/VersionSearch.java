@@ -1,5 +1,6 @@
 package io.althing.catalog;
 
+import io.althing.registry.Index;
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Model;
@@ -95,12 +96,30 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                         () -> TableScan.of(state, Table.MODELS, "")
                                 .forEach(row -> declared(state, row.name(), named)));
             }
-        } else if (model.isPresent()) {
-            TableScan.of(state, Table.VERSIONS, ofModel).forEach(each);
-        } else {
-            TableScan.of(state, Table.MODELS, "").filter(row -> mayContribute(state, row, selection))
-                    .forEach(row -> TableScan.of(state, Table.VERSIONS, row.name() + "/").forEach(each));
+        } else if (!Index.complete(state)
+                || !listed(state, selection, ofModel, key -> state.get(Table.VERSIONS, key).ifPresent(each))) {
+            model.map(Stream::of).orElseGet(() -> TableScan.of(state, Table.MODELS, "")
+                    .filter(row -> mayContribute(state, row, selection)).map(Model::name))
+                    .forEach(one -> TableScan.of(state, Table.VERSIONS, one + "/").forEach(each));
         }
+    }
+
+    /** Whether the index has named all candidates. */
+    private boolean listed(RegistryState state, Selection<ModelVersion> selection, String ofModel,
+            Consumer<String> each) {
+        if (madeOf.parent().isPresent()) {
+            Index.children(state, madeOf.parent().get(), ofModel).forEach(each);
+            return true;
+        }
+        for (Condition tag : tags) {
+            if (tag.listedValue().isPresent() && !Index.isSmall(state, model)) {
+                Index.taggedVersions(state, tag.name(), tag.listedValue().get(), Long.MAX_VALUE).forEach(
+                        list -> selection.wanted(list, created).filter(key -> key.startsWith(ofModel)).forEach(each));
+                return true;
+            }
+        }
+        return selection.filledFrom(state, from -> Index.versions(state, Index.Time.CREATED, model, from), created,
+                each);
     }
 
     /** The registry's time never goes back, so a model's versions were created between its creation and its last update. */

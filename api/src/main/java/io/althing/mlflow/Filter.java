@@ -1,5 +1,6 @@
 package io.althing.mlflow;
 
+import io.althing.registry.Index;
 import io.althing.catalog.Prompts;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,12 @@ record Filter(List<Clause> clauses, boolean prompts) {
     /** The only values of the attribute that can match, if a clause lists them. */
     Optional<List<String>> only(String attribute) {
         return on(attribute).filter(Clause::exact).findFirst().map(Clause::values);
+    }
+
+    /** The comparisons of a tag with one value that the index lists. */
+    Stream<Clause> listedTags() {
+        return clauses.stream().filter(
+                clause -> clause.tag() && clause.operator().equals("=") && Index.lists(clause.values().getFirst()));
     }
 
     boolean allows(String attribute, Supplier<String> value) {

@@ -1,6 +1,7 @@
 package io.althing.mlflow;
 
 import io.althing.audit.json.Json;
+import io.althing.registry.Index;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,6 +17,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Keeps the places of the first page of what it is offered. A page's token is its last place, so writes do not shift the next page. */
 final class Ranking {
@@ -39,7 +41,11 @@ final class Ranking {
     private final TreeSet<Place> first;
 
     /** All that a model or version can be ordered by; times in milliseconds. */
-    record Place(String name, long number, long created, long updated) {}
+    record Place(String name, long number, long created, long updated) {
+        long at(Index.Time time) {
+            return time == Index.Time.CREATED ? created : updated;
+        }
+    }
 
     /** @param terms the request's {@code order_by}, each one of the allowed keys */
     Ranking(List<String> terms, List<String> allowed, Optional<String> token, int size) {
@@ -78,10 +84,40 @@ final class Ranking {
         return keys.firstEntry().equals(Map.entry(NAME, false));
     }
 
+    /** Whether nothing of this name can be on the page any more. */
+    boolean passed(String name) {
+        var place = new Place(name, 0, 0, 0);
+        return byName() && ((full() && BY_NAME.compare(place, first.last()) > 0)
+                || after.filter(last -> BY_NAME.compare(place, last) < 0).isPresent());
+    }
+
     /** Whether one model's versions come with the highest number first. */
     boolean byNumber() {
         return keys.entrySet().stream().filter(key -> !key.getKey().equals(NAME)).limit(1)
                 .anyMatch(Map.entry(Clause.NUMBER, true)::equals);
+    }
+
+    /** The time by which the newest come first before anything else counts, if that is the order. */
+    Optional<Index.Time> newestFirst() {
+        return Optional.of(keys.firstEntry()).filter(Map.Entry::getValue)
+                .map(key -> Map.of(CREATED, Index.Time.CREATED, UPDATED, Index.Time.UPDATED).get(key.getKey()));
+    }
+
+    /** The last millisecond that an item of the page can have as this time. */
+    long newest(Index.Time time) {
+        return after.filter(last -> newestFirst().equals(Optional.of(time))).map(last -> last.at(time))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** The keys of a list of the index, as long as an item of their time or an earlier one can belong on the page. */
+    Stream<String> wanted(Stream<Index.Dated> list) {
+        Optional<Index.Time> time = newestFirst();
+        return list.takeWhile(entry -> time.isEmpty() || !full() || entry.millis() >= first.last().at(time.get()))
+                .map(Index.Dated::key);
+    }
+
+    int size() {
+        return size;
     }
 
     Optional<Place> after() {

@@ -1,5 +1,6 @@
 package io.althing.mlflow;
 
+import io.althing.registry.Index;
 import io.althing.audit.json.Json;
 import io.althing.catalog.Prompts;
 import io.althing.http.Answer;
@@ -25,6 +26,7 @@ final class Searches {
     /** Characters in one answer, which is made in memory. */
     static final long LONGEST = 16 << 20;
 
+    private static final int FEW_MODELS = 1000;
     private static final String RUN = "run_id";
     private static final String SOURCE = "source_path";
 
@@ -60,16 +62,27 @@ final class Searches {
     }
 
     private Json findModels() {
-        eachModel((name, model) -> {
-            if (filter.allowsTags(key -> state.get(Table.TAGS, Table.key(model, key)).map(Tag::value))) {
+        BiConsumer<String, ModelName> offer = (name, model) -> {
+            if (!ranking.passed(name)
+                    && filter.allowsTags(key -> state.get(Table.TAGS, Table.key(model, key)).map(Tag::value))) {
                 ranking.offer(
                         new Ranking.Place(name, 0,
                                 state.get(Table.MODELS, model.value()).orElseThrow().createdAt().toEpochMilli(),
                                 state.get(Table.MODEL_DETAILS, model.value()).orElseThrow().updatedAt().toEpochMilli()),
                         () -> ofKind(model));
             }
-        });
+        };
+        filter.listedTags().filter(tag -> filter.only(Ranking.NAME).isEmpty())
+                .flatMap(tag -> Index.taggedModels(state, tag.key(), tag.values().getFirst()).stream()).findFirst()
+                .ifPresentOrElse(
+                        tagged -> tagged
+                                .forEach(model -> matchingName(model).ifPresent(name -> offer.accept(name, model))),
+                        () -> eachModel(offer));
         return ranking.page("registered_models", place -> view.show(view.model(place.name())), LONGEST);
+    }
+
+    private Optional<String> matchingName(ModelName model) {
+        return Optional.of(view.name(model)).filter(name -> filter.allows(Ranking.NAME, () -> name));
     }
 
     private boolean ofKind(ModelName model) {
@@ -86,8 +99,7 @@ final class Searches {
         Consumer<String> named = name -> state.get(Table.MODELS_BY_TITLE, name)
                 .ifPresent(ref -> matching.accept(name, ref));
         filter.only(Ranking.NAME).ifPresentOrElse(names -> names.forEach(named), () -> {
-            String prefix = filter.on(Ranking.NAME).map(Clause::prefix).max(Comparator.comparingInt(String::length))
-                    .orElse("");
+            String prefix = prefix();
             Optional<String> last = ranking.after().map(Ranking.Place::name)
                     .filter(name -> ranking.byName() && name.startsWith(prefix));
             last.ifPresent(named);
@@ -101,17 +113,51 @@ final class Searches {
     private Json findVersions() {
         Optional<List<String>> runs = filter.only(RUN).filter(ids -> !ids.contains(""));
         if (runs.isPresent()) {
-            runs.get().forEach(run -> scan(Table.VERSIONS_BY_RUN, VersionDetails.ofRun(run), Optional.empty(), row -> {
-                String name = view.name(row.value().model());
-                if (filter.allows(Ranking.NAME, () -> name) && ofKind(row.value().model())) {
-                    offer(name, details(row.value()));
-                }
-                return true;
-            }));
-        } else {
+            runs.get().forEach(run -> TableScan.of(state, Table.VERSIONS_BY_RUN, VersionDetails.ofRun(run))
+                    .map(VersionRef::key).forEach(this::offerListed));
+        } else if (!Index.complete(state) || !listed()) {
             eachModel(this::versionsOf);
         }
         return ranking.page("model_versions", place -> view.show(view.version(place.name(), place.number())), LONGEST);
+    }
+
+    /** Whether the index has named all candidates. */
+    private boolean listed() {
+        return filter.only(Ranking.NAME)
+                .map(names -> names.stream().flatMap(name -> state.get(Table.MODELS_BY_TITLE, name).stream())
+                        .allMatch(ref -> listed(Optional.of(ref.model()))))
+                .orElseGet(() -> listed(Optional.empty()));
+    }
+
+    private boolean listed(Optional<ModelName> model) {
+        Optional<Clause> tag = filter.listedTags().findFirst().filter(any -> !Index.isSmall(state, model));
+        if (tag.isPresent()) {
+            String prefix = model.map(one -> one + "/").orElse("");
+            Index.taggedVersions(state, tag.get().key(), tag.get().values().getFirst(),
+                    ranking.newest(Index.Time.UPDATED))
+                    .forEach(list -> ranking.wanted(list).filter(key -> key.startsWith(prefix))
+                            .forEach(this::offerListed));
+            return true;
+        }
+        return ranking.newestFirst().filter(time -> model.isPresent() || !fewModels())
+                .map(time -> Index.fills(ranking.size(),
+                        ranking.wanted(Index.versions(state, time, model, ranking.newest(time))), this::offerListed))
+                .orElse(false);
+    }
+
+    private boolean fewModels() {
+        return !prefix().isEmpty()
+                && state.range(Table.MODELS_BY_TITLE, prefix(), Optional.empty(), FEW_MODELS).size() < FEW_MODELS;
+    }
+
+    /** What every matching name begins with. */
+    private String prefix() {
+        return filter.on(Ranking.NAME).map(Clause::prefix).max(Comparator.comparingInt(String::length)).orElse("");
+    }
+
+    private void offerListed(String key) {
+        VersionDetails version = state.get(Table.VERSION_DETAILS, key).orElseThrow();
+        matchingName(version.model()).filter(name -> ofKind(version.model())).ifPresent(name -> offer(name, version));
     }
 
     private void versionsOf(String name, ModelName model) {

@@ -14,12 +14,12 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The registry at one moment, as MLflow's clients see it. Lookups throw the refusal that clients expect. One thread. */
@@ -42,7 +42,7 @@ final class View {
                             + ". Upgrade every node.")
                     .asException();
         }
-        this.state = state;
+        this.state = new RecentRows(state);
         this.origin = origin;
     }
 
@@ -91,11 +91,13 @@ final class View {
 
     /** The highest version of each of these stages; none means all. */
     List<VersionDetails> latest(ModelName model, List<DeclaredStage> stages) {
-        return Arrays.stream(DeclaredStage.values()).filter(stage -> stages.isEmpty() || stages.contains(stage))
-                .flatMap(stage -> state
-                        .range(Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage), Optional.empty(), 1)
-                        .stream())
-                .flatMap(row -> state.get(Table.VERSION_DETAILS, row.value().key()).stream()).toList();
+        UnaryOperator<Optional<VersionDetails>> nextStage = last -> state.range(Table.VERSIONS_BY_STAGE, model + "/",
+                last.map(version -> VersionDetails.ofStage(model, version.stage()) + "~"), 1).stream().findFirst()
+                .flatMap(row -> state.get(Table.VERSION_DETAILS, row.value().key()));
+        return Stream.iterate(nextStage.apply(Optional.empty()), Optional::isPresent, nextStage)
+                .flatMap(Optional::stream)
+                .filter(version -> stages.isEmpty() || stages.contains(version.stage()))
+                .sorted(Comparator.comparing(VersionDetails::stage)).toList();
     }
 
     ModelVersion row(VersionDetails version) {

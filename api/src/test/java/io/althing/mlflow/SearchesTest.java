@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -81,6 +82,28 @@ class SearchesTest {
                 "churn 2", "churn 1", "churn_2 1");
         assertThat(found("model-versions", "run_id IN ('r1', 'r7') AND source_path = 's3://1'", "&order_by=name"))
                 .containsExactly("churn 1", "churn_2 1");
+    }
+
+    @Test
+    void versions_are_found_by_their_present_tags_also_among_very_many() {
+        String gold = "{'key': 'grade', 'value': 'gold'}";
+        String many = IntStream.range(0, 20).mapToObj(i -> "{'key': 'k" + i + "', 'value': 'v'}")
+                .collect(Collectors.joining(", "));
+        List<String> tags = List.of(gold, gold + ", " + many, many, gold, "", gold);
+        for (int i = 0; i < tags.size(); i++) {
+            olga.version("Über churn", "s3://" + i, ", 'tags': [" + tags.get(i) + "]");
+        }
+        olga.version("greeting", "s3://prompt", ", 'tags': [" + gold + "]");
+        olga.ok("POST", "model-versions/set-tag",
+                "{'name': 'Über churn', 'version': '5', 'key': 'grade', 'value': 'gold'}");
+        olga.ok("DELETE", "model-versions/delete", "{'name': 'Über churn', 'version': '4'}");
+        olga.ok("POST", "registered-models/rename", "{'name': 'Über churn', 'new_name': 'a b'}");
+
+        for (String order : List.of("", "&order_by=creation_timestamp+DESC", "&order_by=name")) {
+            assertThat(found("model-versions", "tags.grade = 'gold'", order)).containsExactly("a b 6", "a b 5", "a b 2",
+                    "a b 1");
+        }
+        assertThat(models("tags.team.name = 'risk and fraud'")).containsExactly("a b");
     }
 
     @Test

@@ -70,6 +70,8 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<Delivery> DELIVERIES = housekeeping("delivery", Delivery.class);
     public static final Table<Subscription.Stored> SUBSCRIPTIONS = housekeeping("subscription",
             Subscription.Stored.class);
+    public static final Table<Index.Entry> INDEX = housekeeping("index", Index.Entry.class);
+    public static final Table<Index.Progress> INDEX_PROGRESS = housekeeping("index-progress", Index.Progress.class);
     public static final Table<Clock> CLOCK = housekeeping("clock", Clock.class);
     public static final Table<RequestMemory> REQUESTS = housekeeping("request", RequestMemory.class);
     public static final Table<RequestMemory.Slot> REQUEST_QUEUE = housekeeping("request-queue",
@@ -87,7 +89,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
                 POLICY_SETS,
                 EXCUSES, FEATURE_LEVEL, FEATURE_SETS, FILES, FORMER_VERSIONS, FREEZES,
                 GENESIS,
-                GLOBAL_POLICIES, HEARTBEATS,
+                GLOBAL_POLICIES, HEARTBEATS, INDEX, INDEX_PROGRESS,
                 JOURNAL_MARKS, LAST_ROLLBACKS, LATEST_ROLLOUTS, LEFTOVERS, LOGGED_MODELS, MEMBERS, MODELS,
                 MODELS_BY_TITLE, MODEL_DETAILS, OPEN_ROLLBACK_VOTES,
                 PINNED_GLOBALS, PINNED_POLICIES,

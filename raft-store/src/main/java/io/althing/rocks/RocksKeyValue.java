@@ -225,6 +225,7 @@ public final class RocksKeyValue implements KeyValue {
         T run() throws RocksDBException, IOException;
     }
 
+    /** It has a lock of its own, so that the end of a read waits neither for other reads nor for a checkpoint. */
     private final class PointInTime implements Snapshot {
         private final org.rocksdb.Snapshot point = db.getSnapshot();
         private final RocksReads then = new RocksReads(db, point);
@@ -232,22 +233,30 @@ public final class RocksKeyValue implements KeyValue {
 
         @Override
         public Optional<byte[]> get(byte[] key) {
-            return using(() -> live().get(key));
+            return using(() -> {
+                synchronized (this) {
+                    return live().get(key);
+                }
+            });
         }
 
         @Override
         public List<KeyValue.Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit) {
-            return using(() -> live().range(fromInclusive, toExclusive, limit));
+            return using(() -> {
+                synchronized (this) {
+                    return live().range(fromInclusive, toExclusive, limit);
+                }
+            });
         }
 
         @Override
         public void close() {
-            inUse.writeLock().lock();
+            inUse.readLock().lock();
             try {
                 release();
                 snapshots.remove(this);
             } finally {
-                inUse.writeLock().unlock();
+                inUse.readLock().unlock();
             }
         }
 
@@ -258,7 +267,7 @@ public final class RocksKeyValue implements KeyValue {
             return then;
         }
 
-        private void release() {
+        private synchronized void release() {
             if (!released) {
                 released = true;
                 then.close();

@@ -1,5 +1,6 @@
 package io.althing.rocks;
 
+import org.rocksdb.IndexType;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -23,7 +24,7 @@ import org.rocksdb.WALRecoveryMode;
 final class RocksSettings implements AutoCloseable {
     private static final long MIB = 1 << 20;
 
-    private final Cache cache = new LRUCache(16 * MIB, 2);
+    private final Cache cache = new LRUCache(16 * MIB, 2, false, 0.5);
     private final Filter bloom = new BloomFilter(10);
     private final Options options = new Options();
 
@@ -35,6 +36,11 @@ final class RocksSettings implements AutoCloseable {
                 .setCacheIndexAndFilterBlocks(true)
                 .setPinL0FilterAndIndexBlocksInCache(true)
                 .setFilterPolicy(bloom)
+                // a large file's whole filter has a megabyte, and would be read again for most keys
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setPinTopLevelIndexAndFilter(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 // from 6 on the footer has a checksum too
                 .setFormatVersion(6));
     }
@@ -54,6 +60,8 @@ final class RocksSettings implements AutoCloseable {
     private void bounds() {
         options.setWriteBufferSize(16 * MIB)
                 .setMaxWriteBufferNumber(3)
+                .setMemtablePrefixBloomSizeRatio(0.02)
+                .setMemtableWholeKeyFiltering(true)
                 .setTargetFileSizeBase(32 * MIB)
                 .setLevel0FileNumCompactionTrigger(8)
                 .setMaxBytesForLevelBase(256 * MIB)

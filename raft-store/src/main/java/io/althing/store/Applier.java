@@ -207,7 +207,7 @@ public final class Applier {
      */
     public record Result(Receipt receipt, Outcome outcome) {}
 
-    /** The tables in which the latest {@link #apply} changed rows, the memory of requests apart. To be called on the applying thread. */
+    /** The tables in which the latest {@link #apply} changed rows, the memory of requests and the index apart. To be called on the applying thread. */
     public Set<Table<?>> changed() {
         return Set.copyOf(changed);
     }
@@ -261,7 +261,9 @@ public final class Applier {
             write(EncodedRow.of(batch, new StateDelta.Change<>(Table.CLOCK, Table.ONLY,
                     Optional.of(new Clock(at.time(), clock.agreedMillis())))));
             for (EncodedRow<?> row : judged.rows()) {
-                changed.add(row.change().table());
+                if (!row.change().table().equals(Table.INDEX) && !row.change().table().equals(Table.INDEX_PROGRESS)) {
+                    changed.add(row.change().table());
+                }
                 write(row);
             }
             Optional<Long> auditIndex = judged.entry().map(this::append);

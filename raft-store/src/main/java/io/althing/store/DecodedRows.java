@@ -32,17 +32,22 @@ final class DecodedRows {
      * @throws KeyValueFault.Unreadable if the bytes are no row of the table
      */
     <T> T decoded(Table<T> table, String key, byte[] stored) {
-        if (stored.length > LONGEST) {
-            return StoredState.decoded(codec, table, key, stored);
+        if (stored.length > LONGEST || table.equals(Table.INDEX)) {
+            return once(table, key, stored);
         }
         RowCache.Slot slot = RowCache.Slot.of(table, key);
         Optional<Decoded> known = known(slot);
         if (known.filter(row -> Arrays.equals(row.bytes(), stored)).isPresent()) {
             return table.type().cast(known.get().value());
         }
-        T value = StoredState.decoded(codec, table, key, stored);
+        T value = once(table, key, stored);
         remember(slot, new Decoded(stored, value));
         return value;
+    }
+
+    /** The row, which is not remembered. */
+    <T> T once(Table<T> table, String key, byte[] stored) {
+        return StoredState.decoded(codec, table, key, stored);
     }
 
     private synchronized Optional<Decoded> known(RowCache.Slot slot) {

@@ -102,7 +102,7 @@ final class Evaluator {
         }
 
         private Evaluation inBytes(Registry.Decision decision) {
-            List<EncodedRow<?>> rows = encoded(decision.delta().changes());
+            List<EncodedRow<?>> rows = encoded(Indexer.with(batch, decision.delta().changes()));
             List<Event> events = decision.outcome() instanceof Outcome.Accepted accepted
                     ? accepted.events()
                     : List.of();

@@ -77,7 +77,7 @@ final class RowCache {
 
     /** The row as it was changed. */
     void put(Slot slot, Row row) {
-        if (slot.table().equals(Table.REQUEST_QUEUE.name())) {
+        if (slot.table().equals(Table.REQUEST_QUEUE.name()) || slot.table().equals(Table.INDEX.name())) {
             dropped(rows.remove(slot));
         } else {
             loaded(slot, row);

@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** The registry's rows as they lie in a key-value view. */
 final class StoredState implements RegistryState {
+    /** A page of so many rows is taken for a part of a scan, which would push all other rows out of the memory. */
+    private static final int SCAN = 256;
+
     private final KeyValueView view;
     private final DecodedRows rows;
 
@@ -25,12 +28,12 @@ final class StoredState implements RegistryState {
     public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
         byte[] from = after.map(key -> KeyLayout.row(table, key + '\0')).orElseGet(() -> KeyLayout.rows(table, prefix));
         byte[] end = KeyValue.endOfPrefix(KeyLayout.rows(table, prefix));
-        return view.range(from, end, limit).stream()
-                .map(e -> row(table, KeyLayout.keyOf(table, e.key()), e.value())).toList();
-    }
-
-    private <T> Row<T> row(Table<T> table, String key, byte[] bytes) {
-        return new Row<>(key, rows.decoded(table, key, bytes));
+        boolean scan = limit >= SCAN && limit < Integer.MAX_VALUE;
+        return view.range(from, end, limit).stream().map(entry -> {
+            String key = KeyLayout.keyOf(table, entry.key());
+            return new Row<>(key,
+                    scan ? rows.once(table, key, entry.value()) : rows.decoded(table, key, entry.value()));
+        }).toList();
     }
 
     /** @throws KeyValueFault.Unreadable if the bytes are no row of the table */

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Index;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.PolicyState;
 import io.althing.registry.Region;
@@ -16,6 +17,7 @@ import io.althing.registry.Table;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** What follows when a region is put on hold or becomes absent: its canaries end, and the others go on without it. */
@@ -159,11 +161,19 @@ final class Departure {
 
     /** Versions become ready whose files a majority of the present regions holds now. */
     static void recountHolders(PendingEvents story, DecisionContext now) {
-        Stream<ModelVersion> held = story.state().all(Table.VERSIONS, "").stream()
-                .filter(v -> !v.ready() && ModelDecisions.majority(now, v.verifiedIn()));
-        story.addAll((now.follows(FeatureLevel.REACH)
-                ? held.sorted(Comparator.comparing(ModelVersion::createdAt).reversed())
-                : held).limit(MOST_READY).map(v -> new Event.VersionReady(v.model(), v.version())).toList());
+        Comparator<ModelVersion> byKey = Comparator.comparing(v -> Table.key(v.model(), v.version()));
+        var first = new TreeSet<>(now.follows(FeatureLevel.REACH)
+                ? Comparator.comparing(ModelVersion::createdAt).reversed().thenComparing(byKey)
+                : byKey);
+        Index.Versions.HELD_BUT_NOT_READY.of(story.state(), "")
+                .filter(v -> ModelDecisions.majority(now, v.verifiedIn()))
+                .forEach(v -> {
+                    first.add(v);
+                    if (first.size() > MOST_READY) {
+                        first.pollLast();
+                    }
+                });
+        story.addAll(first.stream().map(v -> new Event.VersionReady(v.model(), v.version())).toList());
     }
 
     /** Whether the region has a step to take, to compare versions, or to confirm its last step. */

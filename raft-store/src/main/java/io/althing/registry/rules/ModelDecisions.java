@@ -175,10 +175,10 @@ final class ModelDecisions {
     }
 
     static Outcome forget(DecisionContext context, Command.ForgetArtifacts command) {
-        Optional<ModelVersion> found = Retention
-                .permitted(context.state(), command.region(), command.model(), context.at().time()).stream()
-                .filter(v -> v.version().equals(command.version()) && v.verifiedIn().contains(command.region()))
-                .findFirst();
+        Optional<ModelVersion> found = context.state()
+                .get(Table.VERSIONS, Table.key(command.model(), command.version()))
+                .filter(v -> v.verifiedIn().contains(command.region()))
+                .filter(Retention.permits(context.state(), command.region(), command.model(), context.at().time()));
         if (found.isEmpty()) {
             return DecisionContext.notNow("still-kept", command.region() + "'s policy has it keep " + command.model()
                     + " " + command.version() + ", or it holds none of its files");

@@ -2,16 +2,23 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Applied;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Heartbeat;
+import io.althing.registry.Index;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What the events of regions that come and go change. */
 final class RegionEvolution {
+    private static final int MOST_VERSIONS = 10_000;
+
     private RegionEvolution() {}
 
     static void absent(Draft draft, Event.RegionAbsent event, Applied at) {
@@ -46,8 +53,18 @@ final class RegionEvolution {
         draft.delete(Table.REGIONS, region.value());
     }
 
+    /**
+     * From {@link FeatureLevel#LINEAGE} on it changes a limited number of versions, first those that the region's word could still make ready. The
+     * region's next node fetches the files of the others, or reports them lost.
+     */
     static void holdsNothing(Draft draft, Region region, Applied at) {
-        TableScan.of(draft, Table.VERSIONS, "").filter(v -> v.verifiedIn().contains(region)).toList()
+        Predicate<ModelVersion> held = v -> v.verifiedIn().contains(region);
+        Stream<ModelVersion> versions = FeatureLevel.agreed(draft) < FeatureLevel.LINEAGE
+                ? TableScan.of(draft, Table.VERSIONS, "").filter(held)
+                : Stream.concat(Index.Versions.HELD_BUT_NOT_READY.of(draft, ""),
+                        Index.Versions.WITH_FILES.of(draft, "").filter(ModelVersion::ready)).filter(held)
+                        .limit(MOST_VERSIONS);
+        versions.toList()
                 .forEach(v -> draft.put(
                         Table.VERSIONS, Table.key(v.model(), v.version()),
                         v.verified(v.verifiedIn().stream().filter(r -> !r.equals(region)).toList(), v.ready(),

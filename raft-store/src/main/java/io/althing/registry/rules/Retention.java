@@ -4,6 +4,7 @@ import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Index;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.PolicyState;
@@ -14,11 +15,11 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -73,12 +74,7 @@ public final class Retention {
                 .filter(v -> target.stable().isEmpty() && WayBack.sound(state, target.model(), v));
     }
 
-    /** Those that the registry lets the region forget, whichever build its nodes run. */
-    static List<ModelVersion> permitted(RegistryState state, Region region, ModelName model, Instant now) {
-        return versions(state, region, model).filter(permits(state, region, model, now)).toList();
-    }
-
-    /** Tells the {@link #permitted} versions. */
+    /** Tells the versions that the registry lets the region forget, whichever build its nodes run. */
     static Predicate<ModelVersion> permits(RegistryState state, Region region, ModelName model, Instant now) {
         return rule(state, region, model).map(rule -> permits(state, rule, model, now)).orElse(version -> false);
     }
@@ -87,9 +83,24 @@ public final class Retention {
             Instant now) {
         Instant young = now.minus(Duration.ofMillis(rule.durationMillis()));
         Set<VersionId> needed = needed(state, model);
-        Predicate<ModelVersion> superseded = superseded(withFiles(state, model).iterator(), rule.versions());
+        Predicate<ModelVersion> superseded = superseded(newest(state, model, rule.versions()).iterator(),
+                rule.versions());
         return version -> !version.artifacts().isEmpty() && version.createdAt().isBefore(young)
                 && !needed.contains(version.version()) && superseded.test(version);
+    }
+
+    /** Versions with files, among them so many of the newest. */
+    private static Stream<ModelVersion> newest(RegistryState state, ModelName model, int count) {
+        if (!Index.complete(state)) {
+            return withFiles(state, model);
+        }
+        List<ModelVersion> found = new ArrayList<>();
+        Index.versions(state, Index.Time.CREATED, Optional.of(model), Long.MAX_VALUE)
+                .takeWhile(entry -> found.size() < count
+                        || (count > 0 && entry.millis() == Index.millis(found.getLast().createdAt())))
+                .forEach(entry -> state.get(Table.VERSIONS, entry.key()).filter(Index.Versions.WITH_FILES)
+                        .ifPresent(found::add));
+        return found.stream();
     }
 
     /** Whether so many versions are newer. All questions together read the versions at most once. */
@@ -119,7 +130,7 @@ public final class Retention {
     }
 
     private static Stream<ModelVersion> withFiles(RegistryState state, ModelName model) {
-        return TableScan.of(state, Table.VERSIONS, model + "/").filter(version -> !version.artifacts().isEmpty());
+        return Index.Versions.WITH_FILES.of(state, model + "/");
     }
 
     /** Where rollbacks may lead the region. */

@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Index;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
@@ -40,13 +41,13 @@ final class UnnamedVersion {
      */
     private static Optional<VersionId> unnamed(DecisionContext context, ModelName model) {
         RegistryState state = context.state();
-        return Rollbacks.newest(state, model).map(Rollout::version).map(newest -> state
-                .all(Table.VERSIONS, model + "/").stream().filter(v -> v.quarantine().isPresent())
-                .filter(v -> EmergencyRollback.served(state, model).stream()
-                        .anyMatch(
-                                t -> t.names(newest) && t.index() == v.revision()
-                                        && !longAgo(context, model, t.index())))
-                .map(ModelVersion::version).findFirst().orElse(newest));
+        return Rollbacks.newest(state, model).map(Rollout::version)
+                .map(newest -> Index.Versions.QUARANTINED.of(state, model + "/")
+                        .filter(v -> EmergencyRollback.served(state, model).stream()
+                                .anyMatch(
+                                        t -> t.names(newest) && t.index() == v.revision()
+                                                && !longAgo(context, model, t.index())))
+                        .map(ModelVersion::version).findFirst().orElse(newest));
     }
 
     /** The version that a rollback has just taken from the regions asked for, if that led them to the newest. */
@@ -128,10 +129,12 @@ final class UnnamedVersion {
         List<ServingTarget> serving = EmergencyRollback.in(EmergencyRollback.served(state, model), command.regions());
         Optional<ModelVersion> older = state.get(Table.VERSIONS, Table.key(model, last))
                 .filter(v -> serving.stream().anyMatch(t -> t.names(last)));
-        return older.flatMap(v -> state.all(Table.VERSIONS, model + "/").stream()
-                .filter(other -> other.createdAt().isAfter(v.createdAt())
-                        && serving.stream().anyMatch(t -> t.stable().equals(Optional.of(other.version()))))
-                .findFirst()).map(newer -> DecisionContext.notNow("which-version",
+        return older
+                .flatMap(v -> serving.stream().flatMap(t -> t.stable().stream()).map(stable -> Table.key(model, stable))
+                        .sorted()
+                        .flatMap(key -> state.get(Table.VERSIONS, key).stream())
+                        .filter(other -> other.createdAt().isAfter(v.createdAt())).findFirst())
+                .map(newer -> DecisionContext.notNow("which-version",
                         "users of " + model + " get "
                                 + newer.version() + ", and " + last
                                 + ", which came back last. Name the one that does harm: "

@@ -1,0 +1,218 @@
+package io.althing.catalog;
+
+import static io.althing.registry.Town.DIGITS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.codec.Codecs;
+import io.althing.registry.Actor;
+import io.althing.registry.Applied;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Index;
+import io.althing.registry.Lineage;
+import io.althing.registry.ModelName;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.NodeId;
+import io.althing.registry.Origin;
+import io.althing.registry.Outcome;
+import io.althing.registry.Proposal;
+import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegistryState;
+import io.althing.registry.RegistryState.Row;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
+import io.althing.registry.TableScan;
+import io.althing.registry.TagText;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.Registry;
+import io.althing.registry.rules.Retention;
+import io.althing.store.Applier;
+import io.althing.store.LogRecord;
+import io.althing.store.MemoryKeyValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A registry from before the index, which is changed while it is indexed and afterwards. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class IndexTest {
+    private static final int VERSIONS = 1100;
+
+    private final Codecs codecs = Codecs.create();
+    private final MemoryKeyValue values = new MemoryKeyValue();
+    private final Registry registry = new Registry((key, statement, signature) -> true);
+    private final Applier applier = new Applier(values, registry, codecs);
+    private final RegistryState state = applier.state(values);
+
+    /** Counts the rows that are read, with the index or as if there were none. */
+    private final class Reading implements RegistryState {
+        private final boolean indexed;
+        private int rows;
+
+        Reading(boolean indexed) {
+            this.indexed = indexed;
+        }
+
+        @Override
+        public <T> Optional<T> get(Table<T> table, String key) {
+            rows++;
+            return state.get(table, key).filter(row -> indexed || !table.equals(Table.INDEX_PROGRESS));
+        }
+
+        @Override
+        public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
+            List<Row<T>> found = state.range(table, prefix, after, limit);
+            rows += found.size();
+            return found;
+        }
+    }
+
+    @BeforeAll
+    void upgrade() {
+        does(Town.node(Town.AP), new Command.FormCluster(Town.genesis(), Optional.of(FeatureLevel.CATALOG)));
+        does(Town.OPERATOR, new Command.CreateModel(DIGITS, "", "olga"));
+        IntStream.rangeClosed(1, VERSIONS).forEach(number -> add(DIGITS, number));
+        does(Town.node(Town.AP), new Command.RaiseFeatureLevel(FeatureLevel.LINEAGE));
+        assertThat(state.all(Table.INDEX, "")).isEmpty();
+        for (int i = 1; i <= 60; i++) {
+            does(Town.OPERATOR, new CatalogCommand.DeleteVersion(DIGITS, version(i * 17), ""));
+            assertThat(Index.complete(state)).isEqualTo(i > 1);
+            does(Town.OPERATOR, new CatalogCommand.EditVersion(DIGITS, version(i * 17 + 1), Optional.of("new"), tags(0),
+                    List.of()));
+            does(Town.ADMIN, new CatalogCommand.Backdate(DIGITS, Optional.of(version(i * 17 + 2)),
+                    Town.NOON.plusMillis(i * 5L), Town.NOON));
+            does(Town.OPERATOR, new CatalogCommand.RenameVersion(DIGITS, version(i * 17 + 3), new VersionId("a" + i)));
+            var model = new ModelName("m" + i);
+            does(Town.OPERATOR, new CatalogCommand.AddModel(model, Optional.empty(), "", "olga", tags(i)));
+            add(model, i);
+            does(Town.OPERATOR, i % 3 == 0
+                    ? new CatalogCommand.DeleteModel(model, "")
+                    : new CatalogCommand.RenameModel(model, new ModelName("n" + i), Optional.empty()));
+        }
+        for (Region region : List.of(Town.AP, Town.EU)) {
+            does(Town.node(region), new Command.ConfirmArtifacts(DIGITS, version(1), region));
+        }
+        does(Town.node(Town.AP), new Command.ConfirmArtifacts(DIGITS, version(2), Town.AP));
+        does(Town.OPERATOR,
+                new Command.RequestRollout(new RolloutId(Town.formed().ulid()), DIGITS, version(1), List.of(), ""));
+    }
+
+    private static VersionId version(int number) {
+        return new VersionId(Integer.toString(number));
+    }
+
+    private static List<TagText> tags(int number) {
+        return List.of(new TagText("set", " a/" + number % 7));
+    }
+
+    private void add(ModelName model, int number) {
+        Command.RegisterVersion usual = Town.version(Town.V1);
+        var lineage = new Lineage(Optional.empty(), Optional.empty(),
+                Optional.of(version(1)).filter(first -> number % 500 == 0),
+                Optional.empty(), Optional.empty(), new TreeMap<>());
+        does(Town.OPERATOR,
+                new CatalogCommand.AddVersion(model, Optional.empty(), "", usual.artifacts(), usual.ioSchema(), lineage,
+                        new TreeMap<>(), Origin.NONE, tags(number)));
+    }
+
+    /** Three entries share a millisecond. */
+    private void does(Actor actor, Command command) {
+        long index = applier.appliedIndex() + 1;
+        var entry = new LogRecord(index, Town.NOON.plusMillis(index / 3),
+                codecs.proposals().encode(proposal(actor, command)));
+        assertThat(applier.apply(List.of(entry)).getFirst().orElseThrow().receipt().rejection()).isEmpty();
+    }
+
+    private Proposal proposal(Actor actor, Command command) {
+        return new Proposal("request-" + applier.appliedIndex(), actor, new NodeId("node-a"), Optional.empty(),
+                command);
+    }
+
+    private <T> T sameFromFewRows(int most, Function<RegistryState, T> query) {
+        var indexed = new Reading(true);
+        var plain = new Reading(false);
+        T answer = query.apply(indexed);
+        assertThat(answer).isEqualTo(query.apply(plain));
+        assertThat(indexed.rows).isLessThan(most);
+        assertThat(plain.rows).isGreaterThan(indexed.rows);
+        return answer;
+    }
+
+    private void pagesAreTheSame(int most, BiFunction<RegistryState, Optional<String>, Found<?>> search) {
+        assertThat(Stream.<Found<?>>iterate(sameFromFewRows(most, rows -> search.apply(rows, Optional.empty())),
+                page -> page.next().isPresent(),
+                page -> sameFromFewRows(most, rows -> search.apply(rows, page.next())))).isNotEmpty();
+    }
+
+    @Test
+    void the_index_has_exactly_what_follows_from_the_rows() {
+        assertThat(TableScan.rows(state, Table.INDEX, "", Optional.empty()).map(RegistryState.Row::key).toList())
+                .isEqualTo(Index.SOURCES.stream().flatMap(table -> TableScan.rows(state, table, "", Optional.empty()))
+                        .flatMap(row -> Index.places(row.value()).stream().map(place -> place + row.key())).sorted()
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', newest, 0", "digits, '', newest, 100", "'', set=a/0, newest, 0", "digits, set=a/0, name, 100"})
+    void a_page_of_versions_is_the_same_as_without_the_index_and_reads_a_part_of_them(String model, String tag,
+            String order, int since) {
+        var search = new VersionSearch(Optional.of(model).filter(name -> !name.isEmpty()).map(ModelName::new),
+                Optional.empty(),
+                tag.isEmpty() ? List.of() : List.of(Condition.onTag(tag)), Set.of(), List.of(), List.of(),
+                MadeOf.ANYTHING,
+                new Period(Optional.of(Town.NOON.plusMillis(since)), Optional.of(Town.NOON.plusMillis(450))),
+                Order.of(order));
+
+        pagesAreTheSame(VERSIONS, (rows, after) -> search.page(rows, after, 70));
+    }
+
+    @Test
+    void models_are_listed_by_time_and_by_tag() {
+        var tagged = new ModelSearch(Optional.empty(), Optional.empty(), List.of(Condition.onTag("set=a/1")),
+                Period.ALWAYS, Order.of("oldest"));
+
+        pagesAreTheSame(40, (rows, after) -> ModelSearch.ALL.page(rows, after, 2));
+        pagesAreTheSame(40, (rows, after) -> tagged.page(rows, after, 2));
+    }
+
+    @Test
+    void children_and_versions_that_await_a_majority_are_found_without_reading_the_others() {
+        var children = VersionSearch.childrenOf(state.get(Table.VERSIONS, "digits/1").orElseThrow());
+
+        assertThat(sameFromFewRows(30, rows -> children.page(rows, Optional.empty(), 10)).items()).hasSize(2);
+        assertThat(this.<Long>sameFromFewRows(30, rows -> Index.Versions.HELD_BUT_NOT_READY.of(rows, "").count()))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void retention_reads_only_the_versions_that_it_keeps() {
+        List<ModelVersion> all = state.all(Table.VERSIONS, "digits/");
+        var rule = Optional.of(new RegionPolicy.Retention(4, 0));
+
+        assertThat(this.<List<ModelVersion>>sameFromFewRows(100, rows -> all.stream()
+                .filter(Retention.forgets(rows, rule, DIGITS, Town.NOON.plusSeconds(9)).negate()).toList()))
+                .hasSize(4 + 1);
+    }
+
+    @Test
+    void an_emergency_rollback_does_not_read_the_versions_of_its_model() {
+        Proposal rollback = proposal(Town.OPERATOR, Town.formed().rollback(Optional.empty()));
+        var at = new Applied(applier.appliedIndex() + 1, Town.NOON.plusSeconds(9), Town.NOON.plusSeconds(9));
+
+        assertThat(this.<Outcome>sameFromFewRows(VERSIONS / 2, rows -> registry.decide(rows, rollback, at)))
+                .isInstanceOf(Outcome.Accepted.class);
+    }
+}

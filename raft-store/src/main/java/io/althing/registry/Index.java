@@ -1,0 +1,201 @@
+package io.althing.registry;
+
+import io.althing.registry.RegistryState.Row;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Finds models and versions without reading all. {@link Table#INDEX} follows from other rows, and the store keeps it from
+ * {@link FeatureLevel#LINEAGE} on. No result may depend on whether it is {@link #complete}. Replicas compare its bytes, so other keys need a new level.
+ */
+public final class Index {
+    /** The tables that are indexed, in the order in which their earlier rows are. */
+    public static final List<Table<?>> SOURCES = List.of(Table.VERSIONS, Table.VERSION_DETAILS, Table.MODELS,
+            Table.TAGS);
+    private static final int LONGEST_VALUE = 80;
+    /** A version with more tags has one entry for them all, which every search by a tag reads. */
+    private static final int MOST_TAGS = 16;
+    private static final int FEW_MODELS = 4000;
+    private static final String MANY_TAGS = "many-tags/";
+    private static final String MODELS = "models/";
+    private static final int DIGITS = Table.ordinal(0).length();
+
+    private Index() {}
+
+    /** @param key of the row in its own table; the entry's key ends with it */
+    public record Entry(String key) {}
+
+    /** How far the rows from before the index are in it: so many {@link #SOURCES}, and the next one up to a key. */
+    public record Progress(int tables, Optional<String> after) {}
+
+    /** A row's key, and the time under which it is listed, in milliseconds since 1970. */
+    public record Dated(long millis, String key) {}
+
+    /** What versions are listed by. */
+    public enum Time {
+        CREATED, UPDATED;
+
+        private String prefix(Optional<ModelName> model) {
+            return name() + "/" + model.map(ModelName::value).orElse("") + "/";
+        }
+    }
+
+    /** Versions that may be few among many. */
+    public enum Versions implements Predicate<ModelVersion> {
+        WITH_FILES, QUARANTINED, HELD_BUT_NOT_READY;
+
+        @Override
+        public boolean test(ModelVersion version) {
+            return switch (this) {
+                case WITH_FILES -> !version.artifacts().isEmpty();
+                case QUARANTINED -> version.quarantine().isPresent();
+                case HELD_BUT_NOT_READY -> !version.ready() && !version.verifiedIn().isEmpty();
+            };
+        }
+
+        /** Those under a prefix, in key order. It may miss one that has become so within the log entry that is being decided. */
+        public Stream<ModelVersion> of(RegistryState state, String prefix) {
+            return rows(state, prefix, Optional.empty()).map(Row::value);
+        }
+
+        /** The same with their keys, after a key. */
+        public Stream<Row<ModelVersion>> rows(RegistryState state, String prefix, Optional<String> after) {
+            Stream<Row<ModelVersion>> rows = complete(state)
+                    ? TableScan.rows(state, Table.INDEX, place() + prefix, after.map(key -> place() + key))
+                            .map(entry -> entry.value().key())
+                            .flatMap(key -> state.get(Table.VERSIONS, key).map(row -> new Row<>(key, row)).stream())
+                    : TableScan.rows(state, Table.VERSIONS, prefix, after);
+            return rows.filter(row -> test(row.value()));
+        }
+
+        private String place() {
+            return name() + "/";
+        }
+    }
+
+    /** Whether every row is in it. The lists below need that. */
+    public static boolean complete(RegistryState state) {
+        return state.get(Table.INDEX_PROGRESS, Table.ONLY).filter(done -> done.tables() == SOURCES.size()).isPresent();
+    }
+
+    /** Whether tags with this value are listed. White space around a value does not count. */
+    public static boolean lists(String value) {
+        return value.strip().length() <= LONGEST_VALUE;
+    }
+
+    /** Models by their creation, from a millisecond backwards. */
+    public static Stream<Dated> models(RegistryState state, long from) {
+        return newestFirst(state, MODELS, from);
+    }
+
+    /** The models with a tag, unless they are many or the index cannot tell. */
+    public static Optional<List<ModelName>> taggedModels(RegistryState state, String key, String value) {
+        return Optional.of(value).filter(text -> lists(text) && complete(state))
+                .map(text -> state.range(Table.INDEX, tag("model-tag", key, text), Optional.empty(), FEW_MODELS + 1))
+                .filter(rows -> rows.size() <= FEW_MODELS).map(rows -> rows.stream().map(row -> row.value().key())
+                        .map(tag -> new ModelName(tag.substring(0, tag.indexOf('/')))).toList());
+    }
+
+    /** Whether there is a model with so few versions that reading them is quicker than a list of all models' versions. */
+    public static boolean isSmall(RegistryState state, Optional<ModelName> model) {
+        return model.filter(
+                one -> state.get(Table.MODEL_DETAILS, one.value()).map(ModelDetails::lastNumber).orElse(0L) <= 1000)
+                .isPresent();
+    }
+
+    /** The versions of a model or of all, from a millisecond backwards. */
+    public static Stream<Dated> versions(RegistryState state, Time time, Optional<ModelName> model, long from) {
+        return newestFirst(state, time.prefix(model), from);
+    }
+
+    /**
+     * Lists that together have every version with a tag that the index {@link #lists}, and some others. Each runs from a millisecond backwards. A
+     * version is listed under its last update, and also under its creation if an import has made that later.
+     */
+    public static List<Stream<Dated>> taggedVersions(RegistryState state, String key, String value, long from) {
+        return List.of(newestFirst(state, tag("version-tag", key, value), from), newestFirst(state, MANY_TAGS, from));
+    }
+
+    /** The keys of the versions under a prefix whose parent has this name. */
+    public static Stream<String> children(RegistryState state, VersionId parent, String prefix) {
+        return TableScan.of(state, Table.INDEX, childOf(parent) + prefix).map(Entry::key);
+    }
+
+    private static String childOf(VersionId parent) {
+        return Table.key("child", parent) + "/";
+    }
+
+    /**
+     * Hands on the keys of a list that ends when a page is full.
+     *
+     * @return false if it gave up, since so few rows match that reading the table in its own order is quicker
+     */
+    public static boolean fills(int pageSize, Stream<String> keys, Consumer<String> each) {
+        Iterator<String> rest = keys.iterator();
+        for (long left = 10_000 + 2L * pageSize; left > 0 && rest.hasNext(); left--) {
+            each.accept(rest.next());
+        }
+        return !rest.hasNext();
+    }
+
+    private static Stream<Dated> newestFirst(RegistryState state, String prefix, long from) {
+        return TableScan.rows(state, Table.INDEX, prefix, Optional.of(prefix + backwards(from))).map(row -> new Dated(
+                Long.MAX_VALUE - Long.parseLong(row.key(), prefix.length(), prefix.length() + DIGITS, 10),
+                row.value().key()));
+    }
+
+    /** Where a row of the {@link #SOURCES} is listed: each of these, followed by the row's key, is the key of an entry. */
+    public static List<String> places(Object row) {
+        return switch (row) {
+            case ModelVersion version ->
+                Stream.concat(Stream.of(Versions.values()).filter(kind -> kind.test(version)).map(Versions::place),
+                        version.lineage().parent().map(Index::childOf).stream()).toList();
+            case VersionDetails details -> placesOf(details);
+            case Model model -> List.of(MODELS + backwards(model.createdAt()));
+            case Tag tag -> lists(tag.value()) ? List.of(tag("model-tag", tag.key(), tag.value())) : List.of();
+            default -> throw new IllegalArgumentException(row.getClass() + " is not indexed");
+        };
+    }
+
+    private static List<String> placesOf(VersionDetails version) {
+        String created = backwards(version.createdAt());
+        String updated = backwards(version.updatedAt());
+        List<String> places = new ArrayList<>();
+        for (Optional<ModelName> model : List.of(Optional.<ModelName>empty(), Optional.of(version.model()))) {
+            places.add(Time.CREATED.prefix(model) + created);
+            places.add(Time.UPDATED.prefix(model) + updated);
+        }
+        List<String> tags = version.tags().entrySet().stream().filter(tag -> lists(tag.getValue()))
+                .map(tag -> tag("version-tag", tag.getKey(), tag.getValue())).toList();
+        for (String tag : tags.size() > MOST_TAGS ? List.of(MANY_TAGS) : tags) {
+            places.add(tag + updated);
+            if (version.createdAt().isAfter(version.updatedAt())) {
+                places.add(tag + created);
+            }
+        }
+        return places;
+    }
+
+    private static String tag(String list, String key, String value) {
+        return Table.key(list, key, value.strip()) + "/";
+    }
+
+    /** A time as the lists have it, also one that no number of milliseconds can hold. */
+    public static long millis(Instant time) {
+        return Math.clamp(time.getEpochSecond(), 0, Long.MAX_VALUE / 2000) * 1000 + time.getNano() / 1_000_000;
+    }
+
+    private static String backwards(Instant time) {
+        return backwards(millis(time));
+    }
+
+    private static String backwards(long millis) {
+        return Table.ordinal(Long.MAX_VALUE - Math.max(0, millis));
+    }
+}
