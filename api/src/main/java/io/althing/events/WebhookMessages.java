@@ -261,7 +261,9 @@ final class WebhookMessages {
 
     private static List<Region> unmoved(Event.ModelRolledBack back, AuditEntryCodec.Entry entry) {
         return back.regions().stream().filter(region -> entry.events().stream()
-                .noneMatch(event -> event instanceof Event.TargetChanged e && e.region().equals(region))).toList();
+                .noneMatch(event -> event instanceof Event.TargetChanged e && e.region().equals(region)
+                        && e.model().equals(back.model())))
+                .toList();
     }
 
     /**

@@ -105,6 +105,8 @@ final class Story {
         return entries.stream().map(entry -> entry.only(event -> switch (event) {
             case Event.RollbackVoteSettled e -> votes.contains(e.rollbackVote()) || later.contains(e.rollbackVote());
             case Event.TargetChanged e -> e.model().equals(rollout.model());
+            case Event.ModelRolledBack e -> e.model().equals(rollout.model());
+            case Event.ServingStopped e -> e.model().equals(rollout.model());
             case Event.VersionQuarantined e ->
                 e.model().equals(rollout.model()) && e.version().equals(rollout.version());
             case Event.VersionCleared e -> e.model().equals(rollout.model()) && e.version().equals(rollout.version());

@@ -8,6 +8,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.VersionId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -183,7 +184,8 @@ public final class Words {
             case Event.RollbackVoteSettled e when e.result() == RollbackVote.Result.KEEP ->
                 Optional.of("rollback vote: keep" + because(e.counts().rule()));
             case Event.RollbackVoteSettled e -> Optional.of("rollback vote: " + of(e.result()));
-            case Event.ModelRolledBack e -> Optional.of(e.model() + " " + e.version() + " rolled back by a person"
+            case Event.ModelRolledBack e -> Optional.of(e.model() + " " + e.version() + " rolled back"
+                    + (e.reason().startsWith(Segment.SAME_FILES) ? "" : " by a person")
                     + in(e.regions()) + e.kept().map(kept -> ", but still served" + in(kept)).orElse("")
                     + because(e.reason()));
             case Event.ServingStopped e ->

@@ -23,6 +23,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Models, what regions serve of them, and how people take them back. */
@@ -75,7 +76,8 @@ final class ModelResource implements Resource {
                 .readBack(receipt, state -> state.all(Table.TARGETS, call.path("model") + "/").stream()
                         .filter(t -> command.regions().isEmpty() || command.regions().contains(t.region())).toList())
                 .compose(targets -> call.urgently(
-                        () -> Call.written(receipt, Answer.ok(takenBack(receipt, targets.value()))))));
+                        () -> Call.written(receipt,
+                                Answer.ok(takenBack(call.path("model", ModelName::new), receipt, targets.value()))))));
     }
 
     /**
@@ -83,16 +85,19 @@ final class ModelResource implements Resource {
      *
      * @param targets of the regions asked for; those that name the version still have nowhere else to go
      */
-    private Json takenBack(Receipt receipt, List<ServingTarget> targets) {
+    private Json takenBack(ModelName model, Receipt receipt, List<ServingTarget> targets) {
         Map<String, Json> fields = new TreeMap<>(Map.of("regions", Json.array(List.of()), "index",
                 Json.number(receipt.index())));
+        var segments = new TreeSet<String>();
         receipt.auditIndex().ifPresent(at -> {
             fields.put("auditIndex", Json.number(at));
             api.store().audit().entries(at, 1).stream().flatMap(entry -> codec.events(entry).stream())
                     .forEach(event -> {
-                        if (event instanceof Event.ServingStopped stopped) {
+                        if (event instanceof Event.ServingStopped stopped && stopped.model().equals(model)) {
                             fields.put("regions", names(stopped.regions().stream()));
-                        } else if (event instanceof Event.ModelRolledBack back) {
+                        } else if (event instanceof Event.TargetChanged target && !target.model().equals(model)) {
+                            segments.add(target.model().value());
+                        } else if (event instanceof Event.ModelRolledBack back && back.model().equals(model)) {
                             fields.put("regions", names(back.regions().stream()));
                             fields.put("version", Json.string(back.version().value()));
                             fields.put("remaining", names(targets.stream().filter(t -> t.names(back.version()))
@@ -100,6 +105,9 @@ final class ModelResource implements Resource {
                         }
                     });
         });
+        if (!segments.isEmpty()) {
+            fields.put("segments", Json.array(segments.stream().map(Json::string).toList()));
+        }
         return Json.object(fields);
     }
 

@@ -57,6 +57,7 @@ class EveryOperationTest {
         rollBackByVote(rollout);
         pressTheRedButton();
         lookAround();
+        useSegment();
         changeMembership();
         giveAndTakeTokens();
         changeRegions(rollout);
@@ -301,6 +302,15 @@ class EveryOperationTest {
         JsonArray items = region.anyone().get("/v1/audit/entries?from=3&limit=5").json().getJsonArray("items");
         assertThat(items).hasSize(5);
         assertThat(items.getJsonObject(0).getLong("auditIndex")).isEqualTo(3);
+    }
+
+    private void useSegment() {
+        ok(olga().post("/v1/models", "{\"model\": \"digits.pro\"}"), 201);
+        ok(olga().post(MODEL + "/segments", "{\"name\": \"pro\", \"attribute\": \"plan\", \"values\": [\"pro\"]}"),
+                201);
+        assertThat(region.anyone().get(MODEL + "/segments/pro").json().getString("servedBy")).isEqualTo("digits.pro");
+        ok(olga().delete(MODEL + "/segments/pro"), 204);
+        assertThat(region.anyone().get(MODEL + "/segments").json().getJsonArray("items")).isEmpty();
     }
 
     private void changeMembership() {

@@ -50,7 +50,8 @@ public final class Althing {
     private static final String DETAILED = "--detailed-exit-codes";
 
     private static final List<Class<?>> OWN = List.of(StatusCommand.class, ModelCommands.class, VersionCommands.class,
-            ArtifactCommands.class, AliasCommands.class, MoveCommands.Import.class, MoveCommands.Export.class,
+            ArtifactCommands.class, AliasCommands.class, SegmentCommands.class, MoveCommands.Import.class,
+            MoveCommands.Export.class,
             RolloutCommands.class, FreezeCommand.class, UnfreezeCommand.class, RollbackCommand.class,
             FeatureCommands.class, VoteCommands.class, PolicyCommands.class,
             RegionCommands.class, CanaryCommands.class,

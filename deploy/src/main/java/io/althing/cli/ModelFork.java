@@ -30,6 +30,15 @@ record ModelFork(ApiClient client, ModelName from, ModelName to, Consumer<String
 
     /** The copy, once it can be rolled out. */
     JsonNode copy(VersionId version) throws InterruptedException {
+        return copy(version, this::comparePolicies);
+    }
+
+    /** A segment has its main model's policy, whatever its own name and tags. */
+    JsonNode copyForSegment(VersionId version) throws InterruptedException {
+        return copy(version, tags -> {});
+    }
+
+    private JsonNode copy(VersionId version, Consumer<Map<String, String>> checkTags) throws InterruptedException {
         JsonNode model = client.need(ApiRequest.get(path(from))).json();
         JsonNode source = client.need(ApiRequest.get(path(from) + "/versions/" + version)).json();
         requireServable(source, from + " " + version);
@@ -42,7 +51,7 @@ record ModelFork(ApiClient client, ModelName from, ModelName to, Consumer<String
             throw refused(to + " has versions and is no fork of " + from + "; choose another name");
         }
         present.forEach(tags::putIfAbsent);
-        comparePolicies(forked ? present : tags);
+        checkTags.accept(forked ? present : tags);
         if (existing.isEmpty()) {
             send(ApiRequest.post("/v1/models", only(model, "description", "owner").put("model", to.value())));
         }
@@ -64,6 +73,9 @@ record ModelFork(ApiClient client, ModelName from, ModelName to, Consumer<String
     }
 
     private void comparePolicies(Map<String, String> tags) {
+        if (SegmentCommands.mainModel(client, to).equals(from)) {
+            return;
+        }
         Map<String, String> former = tags(from);
         for (RegionPolicy file : ClusterPolicies.read(client, progress).active().regions()) {
             RegionPolicy now = ModelPolicies.of(file, from, former);

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds out on what a rollout of a version depends now. */
@@ -94,9 +95,10 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
 
     private List<RegionPolicy> forModel(ActivePolicies policies) {
         Map<String, String> tags = new HashMap<>();
-        Listing.all(client, "/v1/models/" + model + "/tags").path("items")
+        ModelName main = SegmentCommands.mainModel(client, model);
+        Listing.all(client, "/v1/models/" + main + "/tags").path("items")
                 .forEach(tag -> tags.put(Views.text(tag, "key"), Views.text(tag, "value")));
-        return policies.regions().stream().map(policy -> ModelPolicies.of(policy, model, tags)).toList();
+        return policies.regions().stream().map(policy -> ModelPolicies.of(policy, main, tags)).toList();
     }
 
     private static List<RegionPolicy> takingPart(List<RegionPolicy> all, List<Region> regions, List<Region> idle) {
@@ -140,12 +142,14 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
             // a node of an earlier build has no freezes
             return;
         }
+        ModelName main = SegmentCommands.mainModel(client, model);
         for (JsonNode item : answer.orThrow().json().path("items")) {
             Freeze freeze = JSON.read(Freeze.class, item.toString().getBytes(StandardCharsets.UTF_8),
                     RecordJson.Reading.TOLERANT);
-            if (monitoring.stream().anyMatch(region -> freeze.covers(model, region))) {
+            Predicate<Region> frozen = region -> freeze.covers(model, region) || freeze.covers(main, region);
+            if (monitoring.stream().anyMatch(frozen)) {
                 warn.accept("a monitoring is frozen, so this rollout is refused during " + FreezeCommand.line(item));
-            } else if (lacking.stream().anyMatch(region -> freeze.covers(model, region))) {
+            } else if (lacking.stream().anyMatch(frozen)) {
                 warn.accept("the times leave out " + FreezeCommand.line(item));
             }
         }

@@ -39,6 +39,8 @@ final class RollbackNews {
         String what = (model + " " + back.path("version").asText()).strip();
         out.println(what + " rolled back in " + Views.join(back.path("regions")) + "; audit entry "
                 + Views.text(back, "auditIndex"));
+        back.path("segments").forEach(segment -> out.println("the segment " + segment.asText()
+                + " had the same files and is rolled back too: althing model show " + segment.asText()));
         back.path("remaining").forEach(region -> out.println(region.asText() + " serves " + what
                 + " on: it has served no other version that never failed. To serve nothing there: " + stop(region)));
         out.flush();
@@ -114,6 +116,11 @@ final class RollbackNews {
             }
         });
         now.forEach((version, where) -> out.println("serving " + version + " now: " + String.join(", ", where)));
+        if (now.containsKey("nothing")) {
+            SegmentCommands.pathOf(model).flatMap(this::read).filter(ApiResponse::ok).ifPresent(segment -> out
+                    .println("where the segment serves nothing, " + Views.text(segment.json(), "model")
+                            + " answers its users"));
+        }
         read("/v1/regions?consistency=local").filter(ApiResponse::ok).ifPresentOrElse(
                 all -> Views.silentAgents(all.json(), out),
                 () -> out.println("whether an agent is silent could not be read. To check: althing region list"));
@@ -130,7 +137,7 @@ final class RollbackNews {
                 + target.path("fault").path("why").asText();
     }
 
-    private static String versions(JsonNode target) {
+    static String versions(JsonNode target) {
         JsonNode canary = target.path("canary");
         int live = canary.path("mirrored").asBoolean() ? 0 : canary.path("weightBasisPoints").asInt();
         return target.path("stable").asText("nothing")

@@ -54,6 +54,20 @@ class ModelForkTest extends PolicyCommandsSetUp {
     }
 
     @Test
+    void a_segment_begins_with_a_copy_of_the_stable_version() {
+        us.answer("GET " + OLD + "/serving", 200, "{\"items\": [{\"stable\": \"v2\"}, {}]}")
+                .answer("PATCH " + OLD + ".pro", 200, "{}")
+                .answer("POST " + OLD + ".pro/versions", 201, VERSION).answer("POST " + OLD + "/segments", 201, "{}");
+        assertThat(ask("segment", "create", "digits", "pro", "--when", "plan=a b", "--token", "t"))
+                .isEqualTo(ExitCode.USAGE);
+        assertThat(ask("segment", "create", "digits", "pro", "--when", "plan=pro", "--token", "t")).as(err.toString())
+                .isZero();
+        assertThat(changes()).containsExactly("POST /v1/models", "PATCH " + OLD + ".pro",
+                "POST " + OLD + ".pro/versions", "POST " + OLD + "/segments");
+        assertThat(out.toString()).contains("althing rollout start digits.pro v2");
+    }
+
+    @Test
     void another_model_is_left_alone() throws IOException {
         us.answer("GET " + NEW, 200, "{}").answer("GET " + NEW + "/tags", 200, "{\"items\": []}")
                 .answer("GET " + NEW + "/versions", 200, "{\"items\": [{}]}");

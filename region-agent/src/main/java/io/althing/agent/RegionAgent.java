@@ -8,7 +8,6 @@ import io.althing.agent.plan.AgentPlan;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.LocalState;
 import io.althing.agent.plan.Recovery;
-import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RolloutId;
@@ -57,6 +56,7 @@ public final class RegionAgent implements AutoCloseable {
     private final ActionExecutor executor;
     private final Map<RolloutId, Recovery> recovering = new HashMap<>();
     private final RetryingTasks retries = new RetryingTasks();
+    private final RegionSegments segments = new RegionSegments();
     private final AtomicBoolean woken = new AtomicBoolean();
     /** No rollout runs and the last pass found nothing to do: until something is heard, another would find nothing either. */
     private boolean settled;
@@ -246,6 +246,7 @@ public final class RegionAgent implements AutoCloseable {
     }
 
     private void learnTraffic(RegionView view, AgentTime now) {
+        segments.route(view, executor.outbox(), parts.router());
         parts.router().expect(view.targets().stream()
                 .filter(target -> target.stable().isPresent()
                         && target.actual().flatMap(ServingTarget.Actual::stable).isPresent())
@@ -254,7 +255,7 @@ public final class RegionAgent implements AutoCloseable {
             parts.router().awaitOnly(view.targets().stream().map(ServingTarget::model).collect(Collectors.toSet()));
         }
         for (ServingTarget target : view.targets()) {
-            parts.router().allow(target.model(), target.additions().orElse(IoSchema.EMPTY));
+            parts.router().allow(target.model(), RegionSegments.additions(view, target));
             if (!executor.placed().containsKey(target.model())) {
                 retries.attempt(RouterReadings.learning(target.model()), now,
                         () -> executor.place(parts.router().actual(target.model()), now));
@@ -309,7 +310,7 @@ public final class RegionAgent implements AutoCloseable {
                         .collect(Collectors.toMap(model -> model, parts.observations()::requestsPerSecond)),
                 shown, policy.faults(),
                 Stream.of(retries.all().stream(), executor.installations().unserved(), executor.readings().troubles(),
-                        astray(local), lease.troubles(policy.good()))
+                        astray(local), segments.troubles(), lease.troubles(policy.good()))
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey());
     }

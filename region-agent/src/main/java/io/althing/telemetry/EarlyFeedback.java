@@ -47,6 +47,10 @@ final class EarlyFeedback {
         any = true;
     }
 
+    synchronized boolean awaits(FeedbackSink.Key key) {
+        return latest.containsKey(key);
+    }
+
     /** Keeps feedback that names such a request, and says what will become of it; empty for any other. */
     Optional<Fate> keep(Feedback feedback) {
         return any ? keepOfOpen(feedback) : Optional.empty();

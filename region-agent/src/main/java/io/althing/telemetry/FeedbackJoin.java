@@ -289,6 +289,10 @@ public final class FeedbackJoin {
         undecided.stream().filter(request -> request.prediction.rollout().isEmpty()).forEach(JoinedRequest::drop);
     }
 
+    synchronized Optional<Long> askedAt(FeedbackSink.Key key) {
+        return Optional.ofNullable(index.find(key)).map(request -> request.assignedAt);
+    }
+
     /** Takes a label. */
     public synchronized Fate label(FeedbackSink.Key key, String label, long now) {
         judgeOld(now);

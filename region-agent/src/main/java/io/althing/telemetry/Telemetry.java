@@ -130,6 +130,12 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
                 .orElseGet(() -> take(feedback));
     }
 
+    @Override
+    public Optional<Long> askedAt(ModelName model, Key key) {
+        return Optional.ofNullable(early.get(model)).filter(open -> open.awaits(key)).map(open -> now())
+                .or(() -> Optional.ofNullable(joins.get(model)).flatMap(join -> join.askedAt(key)));
+    }
+
     Fate take(Feedback feedback) {
         Long since = began.get(feedback.model());
         if (since != null && feedback.doubtfulAge().stream().anyMatch(age -> age > now() - since)) {

@@ -3,6 +3,7 @@ package io.althing.agent;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
+import io.althing.registry.Segment;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.FenceStore;
@@ -27,6 +28,7 @@ final class FakeRouter implements TrafficRouter {
     Optional<Set<ModelName>> awaited = Optional.empty();
     List<ArmOverride> testers = List.of();
     IoSchema allowed = IoSchema.EMPTY;
+    List<Segment> segments = List.of();
     private boolean broken;
     private boolean stuck;
     private boolean late;
@@ -69,6 +71,12 @@ final class FakeRouter implements TrafficRouter {
     public boolean place(ModelName model, List<ArmOverride> wanted) {
         testers = wanted;
         return true;
+    }
+
+    @Override
+    public Optional<String> segment(List<Segment> wanted) {
+        segments = wanted;
+        return TrafficRouter.super.segment(wanted);
     }
 
     void breaks(boolean now) {

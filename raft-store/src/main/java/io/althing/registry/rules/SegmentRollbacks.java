@@ -86,7 +86,7 @@ final class SegmentRollbacks {
         for (VersionId copy : copies(now.state(), segment, original).map(Use::version).distinct().toList()) {
             add(story, now,
                     EmergencyRollback.rollback(now, new Command.RollbackModel(segment.servedBy(), Optional.of(copy),
-                            Optional.empty(), regions, "same files as " + segment.model() + " " + original)));
+                            Optional.empty(), regions, Segment.SAME_FILES + segment.model() + " " + original)));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -32,10 +33,13 @@ final class FeedbackPage {
 
     private final FeedbackSink sink;
     private final TrafficObserver observer;
+    private final UnaryOperator<FeedbackSink.Feedback> addressed;
 
-    FeedbackPage(FeedbackSink sink, TrafficObserver observer) {
+    /** @param addressed gives feedback the name of the model that got its request */
+    FeedbackPage(FeedbackSink sink, TrafficObserver observer, UnaryOperator<FeedbackSink.Feedback> addressed) {
         this.sink = sink;
         this.observer = observer;
+        this.addressed = addressed;
     }
 
     void answer(HttpServerRequest request, byte[] body) {
@@ -56,23 +60,23 @@ final class FeedbackPage {
     }
 
     private FeedbackSink.Fate label(FeedbackSink.Feedback sent) {
-        FeedbackSink.Fate fate = join(sent);
-        observer.feedback(sent.model(), fate);
+        FeedbackSink.Feedback taken = addressed.apply(sent);
+        FeedbackSink.Fate fate = sink.label(taken);
+        Optional<FeedbackSink.Key> meant = fate == FeedbackSink.Fate.UNKNOWN ? meant(sent.key()) : Optional.empty();
+        if (meant.isPresent()) {
+            taken = addressed.apply(new FeedbackSink.Feedback(sent.model(), meant.get(), sent.label(), sent.values()));
+            fate = sink.label(taken);
+        }
+        observer.feedback(taken.model(), fate);
         return fate;
     }
 
     /** An id such as {@code 1001.0} that names no request means {@code 1001}. */
-    private FeedbackSink.Fate join(FeedbackSink.Feedback sent) {
-        FeedbackSink.Fate fate = sink.label(sent);
-        if (fate != FeedbackSink.Fate.UNKNOWN) {
-            return fate;
-        }
-        Optional<FeedbackSink.Key> meant = switch (sent.key()) {
+    private static Optional<FeedbackSink.Key> meant(FeedbackSink.Key sent) {
+        return switch (sent) {
             case FeedbackSink.Key.ByRequest key -> whole(key.requestId()).map(FeedbackSink.Key.ByRequest::new);
             case FeedbackSink.Key.ByUnit key -> whole(key.unit()).map(FeedbackSink.Key.ByUnit::new);
         };
-        return meant.map(key -> sink.label(new FeedbackSink.Feedback(sent.model(), key, sent.label(), sent.values())))
-                .orElse(fate);
     }
 
     private static Optional<String> whole(String id) {

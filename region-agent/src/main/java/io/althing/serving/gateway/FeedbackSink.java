@@ -65,6 +65,11 @@ public interface FeedbackSink {
     /** Takes a label. */
     Fate label(Feedback feedback);
 
+    /** When the model got the request that the key names, in nanoseconds of a monotonic clock; empty if none is remembered. */
+    default Optional<Long> askedAt(ModelName model, Key key) {
+        return Optional.empty();
+    }
+
     /** Knows no request. */
     static FeedbackSink none() {
         return feedback -> Fate.UNKNOWN;

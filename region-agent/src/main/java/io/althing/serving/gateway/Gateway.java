@@ -1,8 +1,10 @@
 package io.althing.serving.gateway;
 
+import io.althing.canary.Arm;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
+import io.althing.registry.Segment;
 import io.althing.registry.VersionId;
 import io.althing.serving.oip.BodyRoom;
 import io.althing.serving.oip.ModelSchema;
@@ -16,6 +18,7 @@ import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.TrafficRouter;
 import io.althing.serving.runtime.ModelLoadException;
 import io.vertx.core.DeploymentOptions;
+import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.Path;
@@ -56,6 +59,7 @@ public final class Gateway implements TrafficRouter {
     /** Held while traffic changes or a version is taken out of the table, never while one is loaded or waited for. */
     private final Object changes = new Object();
     private final Map<String, ModelRoute> routes = new ConcurrentHashMap<>();
+    private final SegmentRoutes segments = new SegmentRoutes(routes::containsKey);
     /** What was served before the gateway was started again, unless the model was withdrawn or lost by a restore since. */
     private final Set<String> known = ConcurrentHashMap.newKeySet();
     /** What the region serves. It does not grow while the gateway is ready, so that one more model keeps nobody from the others. */
@@ -194,6 +198,14 @@ public final class Gateway implements TrafficRouter {
     }
 
     @Override
+    public Optional<String> segment(List<Segment> wanted) {
+        segments.replace(wanted);
+        return settings.namers() instanceof GatewaySettings.Namers.Nobody
+                ? Optional.of("no caller may state attributes; set gateway.proxy or gateway.trustCallers in agent.json")
+                : Optional.empty();
+    }
+
+    @Override
     public boolean place(ModelName model, List<ArmOverride> wanted) {
         testers.put(model.value(), List.copyOf(wanted));
         return true;
@@ -242,8 +254,18 @@ public final class Gateway implements TrafficRouter {
         return hosting.room();
     }
 
-    List<ArmOverride> testers(String model) {
-        return testers.getOrDefault(model, List.of());
+    SegmentRoutes segments() {
+        return segments;
+    }
+
+    /** The arm that the request gets if it is a tester's. */
+    Optional<Arm> override(String model, HttpServerRequest request) {
+        for (ArmOverride tester : testers.getOrDefault(model, List.of())) {
+            if (tester.matches(request.getHeader(tester.header()))) {
+                return Optional.of(tester.arm());
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

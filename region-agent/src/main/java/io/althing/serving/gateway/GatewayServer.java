@@ -61,11 +61,11 @@ final class GatewayServer extends VerticleBase {
             this.telemetry = new TelemetryPage(parts.observer(), parts.feedback(), parts.chance().nanoClock());
         }
 
-        void warnOfUnprovenUnit() {
-            if (rarely.says("unit")) {
-                LOG.warn("a request has x-althing-unit without the right x-althing-proxy, so its user is ignored and"
-                        + " may get either version. If it came through your proxy, give that the token of field"
-                        + " gateway.proxy; more of these are not logged for a minute");
+        void warnOfUnproven(CharSequence header) {
+            if (rarely.says(header.toString())) {
+                LOG.warn("a request has {} without the right x-althing-proxy, so that is ignored and its user"
+                        + " may get another version. If it came through your proxy, give that the token of field"
+                        + " gateway.proxy; more of these are not logged for a minute", header);
             }
         }
     }
@@ -82,7 +82,8 @@ final class GatewayServer extends VerticleBase {
         this.shared = shared;
         this.listener = listener;
         this.pages = new ModelPages(shared.hosting, shared.routes, shared.gateway);
-        this.feedback = new FeedbackPage(shared.telemetry.feedback(), shared.parts.observer());
+        this.feedback = new FeedbackPage(shared.telemetry.feedback(), shared.parts.observer(),
+                sent -> shared.gateway.segments().addressed(sent, shared.parts.feedback()));
     }
 
     @Override

@@ -6,12 +6,16 @@ import io.vertx.core.http.HttpHeaders;
 public final class Headers {
     /** Asked: whom the request is for; the same unit keeps its side of a canary. See {@link GatewaySettings.Namers}. At most 256 characters. */
     public static final CharSequence UNIT = HttpHeaders.createOptimized("x-althing-unit");
+    /** Asked: what places the unit in a segment, such as {@code plan=pro, device=ios}; believed like {@link #UNIT}. */
+    public static final CharSequence ATTRIBUTES = HttpHeaders.createOptimized("x-althing-attributes");
     /** Asked: a proxy's proof that it may name the unit. */
     public static final CharSequence PROXY = HttpHeaders.createOptimized("x-althing-proxy");
     /** Asked and answered: the request's id, by which labels find it as by the {@code id} in its body. A caller's own is kept if it is at most 64 letters, digits, dots, dashes, underscores. */
     public static final CharSequence REQUEST_ID = HttpHeaders.createOptimized("althing-request-id");
     /** Answered: the region that served it. */
     public static final CharSequence REGION = HttpHeaders.createOptimized("althing-region");
+    /** Answered: the model that got the request: the one that was asked, or that of a segment. */
+    public static final CharSequence MODEL = HttpHeaders.createOptimized("althing-model");
     /** Answered: the version that answered. */
     public static final CharSequence VERSION = HttpHeaders.createOptimized("althing-version");
     /** Answered: the rollout on trial, if any. */

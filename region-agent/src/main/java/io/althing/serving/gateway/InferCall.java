@@ -8,12 +8,10 @@ import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.OipMessage;
 import io.althing.serving.oip.OipPath;
 import io.althing.serving.route.ArmKey;
-import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.TrafficSplit;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,6 +31,8 @@ final class InferCall {
     private final BodyLease lease;
     private final RequestFacts facts;
     private final long receivedAt;
+    /** The path's, or that of the user's segment. */
+    private String model;
     private OipMessage message = OipMessage.json(new byte[0]);
     private Optional<RequestReport> report = Optional.empty();
     private Optional<Fallback> fallback = Optional.empty();
@@ -50,6 +50,7 @@ final class InferCall {
         this.context = context;
         this.request = request;
         this.path = path;
+        this.model = path.model();
         this.lease = lease;
         this.receivedAt = shared.parts.chance().nanoClock().getAsLong();
         this.facts = RequestFacts.of(request, shared);
@@ -76,14 +77,14 @@ final class InferCall {
     }
 
     private void askNamed(String version) {
-        Optional<HostedVersion> hosted = shared.hosting.find(path.model(), version);
+        Optional<HostedVersion> hosted = shared.hosting.find(model, version);
         if (hosted.isEmpty()) {
             Reply.error(request, 404, ModelPages.notServed(path));
             return;
         }
-        ArmKey key = new ArmKey(new ModelName(path.model()), new VersionId(version), Optional.empty(),
+        ArmKey key = new ArmKey(new ModelName(model), new VersionId(version), Optional.empty(),
                 Optional.empty());
-        report(new RequestReport.Placement(path.model(), TrafficSplit.Cause.OVERRIDE,
+        report(new RequestReport.Placement(model, TrafficSplit.Cause.OVERRIDE,
                 shared.parts.observer().arm(key), Optional.empty(), Optional.empty()));
         ask(hosted.get(), false);
     }
@@ -91,24 +92,21 @@ final class InferCall {
     private RequestReport report(RequestReport.Placement placement) {
         var own = new RequestReport(shared, facts, receivedAt, placement, request.response()::closed);
         report = Optional.of(own);
+        request.response().putHeader(Headers.MODEL, model);
         return own;
     }
 
     private void route() {
-        ModelRoute now = shared.routes.get(path.model());
-        if (now == null && shared.gateway.loads(path.model())) {
-            shared.parts.observer().turnedAway(new ModelName(path.model()));
-            error(503, ModelPages.loading(path));
-            return;
-        }
+        model = shared.gateway.segments().answering(path.model(), request, shared);
+        ModelRoute now = shared.routes.get(model);
         if (now == null) {
-            Reply.error(request, 404, ModelPages.notServed(path));
+            unserved(shared.gateway.loads(model));
             return;
         }
-        TrafficSplit.Choice choice = now.split().choose(facts.unit(), override(shared.gateway.testers(path.model())));
+        TrafficSplit.Choice choice = now.split().choose(facts.unit(), shared.gateway.override(model, request));
         ModelRoute.Side side = now.side(choice.arm());
         boolean tester = choice.cause() == TrafficSplit.Cause.OVERRIDE;
-        RequestReport own = report(new RequestReport.Placement(path.model(), choice.cause(), side.observer(),
+        RequestReport own = report(new RequestReport.Placement(model, choice.cause(), side.observer(),
                 tester ? Optional.empty() : now.canary().flatMap(ModelRoute.Side::breaker), now.split().canary()));
         request.response().putHeader(Headers.ARM, ArmKey.word(choice.arm()));
         now.split().canary()
@@ -127,13 +125,17 @@ final class InferCall {
         }
     }
 
-    private Optional<Arm> override(List<ArmOverride> testers) {
-        for (ArmOverride tester : testers) {
-            if (tester.matches(request.getHeader(tester.header()))) {
-                return Optional.of(tester.arm());
-            }
+    /** If a segment's model was stopped while it had the request, the request begins again. */
+    private void unserved(boolean loading) {
+        if (!model.equals(path.model())) {
+            request.response().headers().remove(Headers.ROLLOUT);
+            new InferCall(shared, context, request, path, lease).start(message.bytes());
+        } else if (loading) {
+            shared.parts.observer().turnedAway(new ModelName(model));
+            Reply.failure(request, 503, ModelPages.loading(path));
+        } else {
+            Reply.error(request, 404, ModelPages.notServed(path));
         }
-        return Optional.empty();
     }
 
     private void ask(HostedVersion version, boolean candidate) {
@@ -168,7 +170,7 @@ final class InferCall {
             drop();
         }
         if (shared.hosting.closed()) {
-            error(503, "the gateway stops; ask another");
+            Reply.failure(request, 503, "the gateway stops; ask another");
         } else if (path.version().isPresent()) {
             Reply.error(request, 404, ModelPages.notServed(path));
         } else if (fallback.isPresent()) {
@@ -240,7 +242,7 @@ final class InferCall {
             return;
         }
         settle(() -> {
-            shared.parts.observer().overloaded(new ModelName(path.model()));
+            shared.parts.observer().overloaded(new ModelName(model));
             withoutRoom(503, message);
         });
     }
@@ -249,7 +251,7 @@ final class InferCall {
     private void withoutRoom(int status, String message) {
         boolean failed = !refused && fallback.filter(why -> !why.excused()).isPresent();
         report.ifPresent(failed ? RequestReport::failedWithoutRoom : RequestReport::turnedAway);
-        error(status, message);
+        Reply.failure(request, status, message);
     }
 
     /**
@@ -314,10 +316,10 @@ final class InferCall {
 
     private void askStable(Fallback why) {
         fallback = Optional.of(why);
-        ModelRoute now = shared.routes.get(path.model());
+        ModelRoute now = shared.routes.get(model);
         if (now == null) {
             drop();
-            Reply.error(request, 404, ModelPages.notServed(path));
+            unserved(false);
         } else {
             ask(now.stable().hosted(), false);
         }
@@ -369,7 +371,7 @@ final class InferCall {
         settle(() -> {
             report.ifPresent(own -> own.waited(waited));
             report.ifPresent(own -> own.failed(fallback, stable));
-            error(status, message);
+            Reply.failure(request, status, message);
         });
     }
 
@@ -380,13 +382,6 @@ final class InferCall {
         } else {
             reply.run();
         }
-    }
-
-    private void error(int status, String message) {
-        if (status == 503) {
-            request.response().putHeader("retry-after", "1");
-        }
-        Reply.error(request, status, message);
     }
 
     private long elapsed() {

@@ -55,6 +55,14 @@ final class Reply {
         json(request, status, OipWriter.error(message));
     }
 
+    /** An error of an inference; a 503 says when to try again. */
+    static void failure(HttpServerRequest request, int status, String message) {
+        if (status == 503) {
+            request.response().putHeader("retry-after", "1");
+        }
+        error(request, status, message);
+    }
+
     /** The body cannot be read: 415 if its Content-Type says that it is something else than JSON in UTF-8, otherwise 400. */
     static void unreadable(HttpServerRequest request, String message) {
         String type = request.getHeader(HttpHeaders.CONTENT_TYPE);

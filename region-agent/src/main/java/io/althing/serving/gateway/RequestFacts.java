@@ -29,7 +29,7 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
         Supplier<String> ids = shared.parts.chance().requestIds();
         String given = request.getHeader(Headers.REQUEST_ID);
         String id = given != null && isId(given) ? given : ids.get();
-        String unit = unit(request, shared);
+        String unit = stated(request, Headers.UNIT, shared);
         if (id.equals(unit)) {
             // one session id for both: labels find the request by it as a name
             return new RequestFacts(id, id + "\n" + ids.get(), id, new AtomicReference<>(id), Optional.empty());
@@ -69,13 +69,14 @@ record RequestFacts(String requestId, String key, String unit, AtomicReference<S
         return values.isEmpty() ? null : text(values.getLast());
     }
 
-    private static @Nullable String unit(HttpServerRequest request, GatewayServer.Shared shared) {
-        String unit = last(request, Headers.UNIT);
-        if (unit == null || mayName(request, shared.settings.namers())) {
-            return unit;
+    /** A header about the user, if the caller may name users. */
+    static @Nullable String stated(HttpServerRequest request, CharSequence header, GatewayServer.Shared shared) {
+        String value = last(request, header);
+        if (value == null || mayName(request, shared.settings.namers())) {
+            return value;
         }
         if (shared.settings.namers() instanceof GatewaySettings.Namers.Proxy) {
-            shared.warnOfUnprovenUnit();
+            shared.warnOfUnproven(header);
         }
         return null;
     }

@@ -2,6 +2,7 @@ package io.althing.serving.route;
 
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
+import io.althing.registry.Segment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,16 @@ public interface TrafficRouter extends AutoCloseable {
      */
     default boolean place(ModelName model, List<ArmOverride> testers) {
         return testers.isEmpty();
+    }
+
+    /**
+    * Hands the users of each segment to its model while that is served; the first that fits counts. Replaces the earlier list.
+    *
+    * @return why this router cannot, and what to do
+    */
+    default Optional<String> segment(List<Segment> segments) {
+        return Optional.of(
+                "your own router is not told of segments; let it choose the segment's model itself, or stop that model here");
     }
 
     /** Names the optional inputs and the outputs that callers may use although a version lacks them; replaces the model's earlier ones. */
