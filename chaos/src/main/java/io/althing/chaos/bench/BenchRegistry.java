@@ -8,6 +8,7 @@ import io.althing.chaos.cluster.Scratch;
 import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
+import io.althing.node.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,20 +17,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "registry", mixinStandardHelpOptions = true, description = "Writes and reads per second of three nodes on loopback, each synced to disk; beside etcd if asked.")
+@Command(name = "registry", mixinStandardHelpOptions = true, description = "Writes and reads per second of three nodes on loopback, each synced to disk; beside etcd if asked. With --models: a large registry, beside MLflow if asked.")
 public final class BenchRegistry implements Callable<Integer> {
     private static final long VALUE_SEED = 7;
 
     /** Whom to measure beside. */
     enum Rival {
-        none, etcd
+        none, etcd, mlflow
     }
 
-    @Option(names = "--against", defaultValue = "none", paramLabel = "etcd", description = "measure this too, in turns, and print ratios")
+    @Option(names = "--against", defaultValue = "none", paramLabel = "etcd|mlflow", description = "measure this too, in turns, and print ratios; mlflow goes with --models")
     private Rival against = Rival.none;
 
     @Option(names = "--etcd-bin", defaultValue = "/usr/bin/etcd", paramLabel = "PATH", description = "etcd's server program (default: ${DEFAULT-VALUE}, Debian's etcd-server)")
@@ -59,15 +62,23 @@ public final class BenchRegistry implements Callable<Integer> {
     @Option(names = "--node-flags", split = " ", paramLabel = "FLAGS", description = "more flags for the nodes' JVMs, in one argument")
     private List<String> nodeFlags = List.of();
 
+    @ArgGroup(exclusive = false, heading = "A large registry:%n")
+    private @Nullable ModelsOptions models;
+
     @Mixin
     private Output output = new Output();
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException, InterruptedException, ConfigException {
         check();
         var keys = new Keys(VALUE_SEED);
         List<String> flags = new ArrayList<>(LoopbackCluster.NODE_FLAGS);
         flags.addAll(nodeFlags);
+        if (models != null) {
+            ModelsReport report = models.measure(data, flags, against == Rival.mlflow, plan(), this::progress);
+            output.print(report::json, report::print);
+            return report.met() ? ExitCode.OK : ExitCode.REFUSED;
+        }
         try (Scratch scratch = Scratch.in(data, "registry", false);
                 AlthingContender althing = AlthingContender.start(scratch.directory().resolve("althing"), flags,
                         tls ? NodeFiles.Wire.TLS : NodeFiles.Wire.PLAINTEXT, keys)) {
@@ -85,7 +96,18 @@ public final class BenchRegistry implements Callable<Integer> {
                 .filter(cell -> operations.isEmpty() || operations.contains(cell.operation())).toList();
     }
 
+    private RegistryBench.Plan plan() {
+        return new RegistryBench.Plan(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
+    }
+
     private void check() {
+        if (models == null && against == Rival.mlflow) {
+            throw UserError.usage("--against mlflow compares registries of models; add --models");
+        }
+        if (models != null && (against == Rival.etcd || !connections.isEmpty() || !operations.isEmpty())) {
+            throw UserError
+                    .usage("--models has its own loads; leave out --against etcd, --connections and --operations");
+        }
         if (cells().isEmpty()) {
             throw UserError
                     .usage("--connections and --operations leave nothing to measure; the loads are " + Cell.all());
@@ -108,7 +130,7 @@ public final class BenchRegistry implements Callable<Integer> {
 
     private RegistryReport measure(AlthingContender althing, List<Contender> contenders)
             throws IOException, InterruptedException {
-        var plan = new RegistryBench.Plan(rounds, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds));
+        var plan = plan();
         try (LoadGenerator generator = new LoadGenerator(0)) {
             Map<String, Map<Cell, BenchFigures>> figures = new RegistryBench(cells(), plan, this::progress)
                     .run(contenders, generator);

@@ -57,6 +57,11 @@ final class LoadGenerator implements AutoCloseable {
         return numbers.get();
     }
 
+    /** Gives out a number for a request that is sent otherwise. */
+    long draw() {
+        return numbers.getAndIncrement();
+    }
+
     /** Runs the load and returns when the last request is answered. */
     Measurement run(Load load) throws IOException, InterruptedException {
         var run = new Run(load, numbers);

@@ -39,8 +39,13 @@ final class RawHttp implements ClosedLoop.Caller {
 
     @Override
     public void ask() throws IOException {
-        out.write(requests.get(next));
+        exchange(requests.get(next));
         next = (next + 1) % requests.size();
+    }
+
+    /** The body of the answer, which must be a success. */
+    byte[] exchange(byte[] request) throws IOException {
+        out.write(request);
         String status = line();
         int length = 0;
         for (String header = line(); !header.isEmpty(); header = line()) {
@@ -52,15 +57,16 @@ final class RawHttp implements ClosedLoop.Caller {
         byte[] body = in.readNBytes(length);
         if (!status.startsWith("HTTP/1.1 200")) {
             throw new IOException(
-                    "the gateway answers '" + status + "': " + new String(body, StandardCharsets.UTF_8));
+                    "the server answers '" + status + "': " + new String(body, StandardCharsets.UTF_8));
         }
+        return body;
     }
 
     private String line() throws IOException {
         StringBuilder line = new StringBuilder(64);
         for (int c = in.read(); c != '\n'; c = in.read()) {
             if (c < 0) {
-                throw new EOFException("the gateway closed the connection");
+                throw new EOFException("the server closed the connection");
             }
             if (c != '\r') {
                 line.append((char) c);

@@ -61,8 +61,8 @@ final class RegistryBench {
         return figures;
     }
 
-    private static List<Contender> thereAndBack(List<Contender> contenders) {
-        List<Contender> order = new ArrayList<>(contenders);
+    static <T> List<T> thereAndBack(List<T> contenders) {
+        List<T> order = new ArrayList<>(contenders);
         order.addAll(contenders.reversed());
         return order;
     }
