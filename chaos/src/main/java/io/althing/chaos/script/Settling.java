@@ -21,6 +21,7 @@ import io.althing.client.UserError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -46,11 +47,7 @@ final class Settling {
     }
 
     History run() throws IOException, InterruptedException {
-        if (arena.shared()) {
-            return besideOthers();
-        }
-        alone();
-        return recorder.history();
+        return arena.shared() ? besideOthers() : alone();
     }
 
     /** Others may go on writing, so the history ends at a checkpoint that has all of the drill's writes. */
@@ -76,6 +73,10 @@ final class Settling {
             recorder.add(new Line.Unseen(HistoryChecks.AUDIT,
                     "the log has " + size + " entries; verify it with `althing audit verify`"));
         }
+        return upTo(size);
+    }
+
+    private History upTo(long size) {
         return new History(recorder.history().lines().stream().filter(line -> !(line instanceof Line.Streamed event)
                 || Long.parseLong(event.position().substring(0, event.position().indexOf('.'))) < size).toList());
     }
@@ -91,21 +92,28 @@ final class Settling {
         }
     }
 
-    private void alone() throws IOException, InterruptedException {
+    /** Nodes record their own activity at any time, so the log may grow before each has signed it. */
+    private History alone() throws IOException, InterruptedException {
         allRun();
+        List<Line.Replica> replicas = new ArrayList<>();
         List<NodeStatus> all;
-        try {
-            all = arena.awaitEqualIndex();
-        } catch (UserError never) {
-            recorder.note(HistoryChecks.FAULTS, "the replicas never met at one index: " + never.text());
-            return;
-        }
-        for (NodeStatus status : all) {
-            recorder.add(new Line.Replica(status.node(), status.appliedIndex(), status.chainDigest(),
-                    status.auditSize(), root(status)));
-        }
+        do {
+            replicas.clear();
+            try {
+                all = arena.awaitEqualIndex();
+            } catch (UserError never) {
+                recorder.note(HistoryChecks.FAULTS, "the replicas never met at one index: " + never.text());
+                return recorder.history();
+            }
+            for (NodeStatus status : all) {
+                root(status).ifPresent(root -> replicas.add(new Line.Replica(status.node(), status.appliedIndex(),
+                        status.chainDigest(), status.auditSize(), root)));
+            }
+        } while (replicas.size() < all.size());
+        replicas.forEach(recorder::add);
         read(all.getLast().node(), all.getLast().auditSize());
         oracle();
+        return upTo(all.getLast().auditSize());
     }
 
     private void read(String node, long size) throws IOException, InterruptedException {
@@ -135,16 +143,18 @@ final class Settling {
         }
     }
 
-    /** The root of the whole tree, which a node signs a moment after the last entry. */
-    private String root(NodeStatus status) throws InterruptedException {
+    /** The root of the whole tree, which a node signs a moment after the last entry; empty if the log has grown since the status. */
+    private Optional<String> root(NodeStatus status) throws InterruptedException {
         try {
             return Waiting.value(status.node() + " serves a checkpoint of all entries", STREAMS,
                     () -> checkpoint(status.node())
                             .filter(lines -> lines.get(1).equals(Long.toString(status.auditSize())))
-                            .map(lines -> lines.get(2)));
+                            .map(lines -> Optional.of(lines.get(2)))
+                            .or(() -> arena.status(status.node()).filter(now -> now.auditSize() > status.auditSize())
+                                    .map(grown -> Optional.empty())));
         } catch (UserError inVain) {
             recorder.note(HistoryChecks.FAULTS, inVain.text());
-            return "";
+            return Optional.of("");
         }
     }
 
