@@ -9,6 +9,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.rules.GovernedAlias;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.stream.Stream;
 final class Mirror {
     private static final String MODELS = "registered-models/";
     private static final String VERSIONS = "model-versions/";
+    private static final String STAGE = "current_stage";
     private static final List<String> TIMES = List.of("creation_timestamp", "last_updated_timestamp");
     /** Each try of a refused version copies its files again. */
     private static final int PASSES_BETWEEN_TRIES = 60;
@@ -112,8 +114,7 @@ final class Mirror {
             return;
         }
         if (seen.containsKey(name) && differs(TIMES.getFirst(), before.model(), now.model())) {
-            throw new LeftOut(
-                    "the source has another model of this name now; delete or rename the copy, and start the import again");
+            throw anotherModel();
         }
         int known = problems.size();
         int done = models + versions + changes;
@@ -122,6 +123,9 @@ final class Mirror {
             throw new UserError(ExitCode.REFUSED,
                     "the destination has another model of this name. Rename one, or to join them give that one the tag "
                             + Registered.FROM + "=" + source);
+        }
+        if (there.isFrom(source) && there.isCopyOfEarlierThan(now)) {
+            throw anotherModel();
         }
         attempt(name, () -> describe(MODELS, before.model(), now.model(), there.model()));
         Set<Long> copied = versions(name, before, now, there);
@@ -146,9 +150,15 @@ final class Mirror {
         }
     }
 
+    private static LeftOut anotherModel() {
+        return new LeftOut("the source has another model of this name now; delete or rename the copy, and start again");
+    }
+
     private Registered created(JsonNode model) {
         ObjectNode request = described(model);
         request.withArray("tags").addObject().put("key", Registered.FROM).put("value", source);
+        request.withArray("tags").addObject().put("key", Registered.CREATED).put("value",
+                model.path(TIMES.getFirst()).asText());
         if (!dryRun) {
             copy.to().write("POST", MODELS + "create", request);
         }
@@ -163,6 +173,7 @@ final class Mirror {
             copy.progress().accept(name + ": " + missing + " of " + now.versions().size() + " versions to copy");
         }
         Set<Long> copied = new HashSet<>();
+        List<Map.Entry<JsonNode, JsonNode>> leaving = new ArrayList<>();
         for (Map.Entry<Long, JsonNode> each : now.versions().entrySet()) {
             long number = each.getKey();
             boolean settled = attempt(name + " " + number, () -> {
@@ -173,14 +184,35 @@ final class Mirror {
                     throw new UserError(ExitCode.REFUSED, "the destination has another version under this number");
                 }
                 copied.add(number);
-                update(before.versions().getOrDefault(number, JsonNodes.object()), version, present);
+                if (inUse(present) && differs(STAGE, version, present)) {
+                    leaving.add(Map.entry(version, present));
+                } else {
+                    update(before.versions().getOrDefault(number, JsonNodes.object()), version, present);
+                }
             });
             if (!settled && !copy.importing() && !copied.contains(number) && !there.versions().containsKey(number)) {
                 problems.add(name + ": later versions wait, since the destination cannot go back to number " + number);
                 break;
             }
         }
+        // readers find the former version in a stage until its successor is there
+        leaving.sort(Comparator.comparing(pair -> !pair.getKey().path(STAGE).asText().equals("Production")));
+        leaving.forEach(pair -> {
+            long number = pair.getKey().path("version").asLong();
+            attempt(name + " " + number, () -> update(before.versions().getOrDefault(number, JsonNodes.object()),
+                    pair.getKey(), pair.getValue()));
+        });
+        there.versions().forEach((number, version) -> {
+            if (inUse(version) && !now.versions().containsKey(number) && !before.versions().containsKey(number)) {
+                copy.progress().accept("warning: only the destination has " + name + " " + number + ", and it is in "
+                        + version.path(STAGE).asText() + " there; archive it unless clients are to load it");
+            }
+        });
         return copied;
+    }
+
+    private static boolean inUse(JsonNode version) {
+        return List.of("Staging", "Production").contains(version.path(STAGE).asText());
     }
 
     private JsonNode created(JsonNode version, Registered now, Registered there) {
@@ -211,9 +243,9 @@ final class Mirror {
         int done = changes;
         attempt(version.path("name").asText() + " " + version.path("version").asText(),
                 () -> describe(VERSIONS, before, version, present));
-        if (differs("current_stage", version, present)) {
+        if (differs(STAGE, version, present)) {
             change("POST", VERSIONS + "transition-stage",
-                    key(version).put("stage", version.path("current_stage").asText()));
+                    key(version).put("stage", version.path(STAGE).asText()));
         }
         if (!Registered.isExportOf(version, present)
                 && (changes > done || differs(TIMES.getFirst(), version, present))) {

@@ -19,7 +19,7 @@ record Registered(JsonNode model, SortedMap<Long, JsonNode> versions) {
     static final Registered NONE = new Registered(JsonNodes.object(), Collections.emptySortedMap());
     /** A copied model's tag that names the registry it is from. */
     static final String FROM = "althing.copied-from";
-    /** An exported version's tag with its original time, which MLflow's server does not take. */
+    /** A copied model's or an exported version's tag with its original time, which MLflow's server does not take. */
     static final String CREATED = "althing.created";
 
     /** An exported model's tag with a number that MLflow's server has given away. Each try to learn it uses one up. */
@@ -64,6 +64,13 @@ record Registered(JsonNode model, SortedMap<Long, JsonNode> versions) {
 
     boolean isFrom(String registry) {
         return registry.equals(tags(model).get(FROM));
+    }
+
+    /** Whether this is the copy of a model that was created before that one. */
+    boolean isCopyOfEarlierThan(Registered other) {
+        String created = tags(model).getOrDefault(CREATED, "");
+        return created.matches("[0-9]{1,18}")
+                && Long.parseLong(created) < other.model.path("creation_timestamp").asLong();
     }
 
     static boolean isExportOf(JsonNode copy, JsonNode original) {

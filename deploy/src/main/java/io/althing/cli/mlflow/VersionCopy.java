@@ -103,6 +103,13 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
     /** MLflow's server chooses numbers itself, so a gap is made by versions that are deleted again. */
     private JsonNode numbered(ObjectNode request, long number) {
         while (true) {
+            if (to.find(
+                    "model-versions/get?name=" + Server.encoded(request.path("name").asText()) + "&version=" + number)
+                    .isPresent()) {
+                throw new UserError(ExitCode.USAGE,
+                        "somebody else registers versions of " + request.path("name").asText() + " at " + to.base()
+                                + ", perhaps another export; end that, and run this again");
+            }
             JsonNode created = post(request);
             long given = created.path("version").asLong();
             if (given == number) {

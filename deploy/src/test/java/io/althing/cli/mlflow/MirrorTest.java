@@ -17,8 +17,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +139,29 @@ class MirrorTest {
         write(stock, "DELETE", "registered-models/delete");
         write(stock, "POST", "registered-models/create");
         assertThat(following.pass().problems()).anyMatch(problem -> problem.contains("another model of this name now"));
+        assertThat(importing(false).pass().problems())
+                .anyMatch(problem -> problem.contains("another model of this name now"));
         assertThat(at(ours).versions()).containsKeys(1L, 5L);
+    }
+
+    @Test
+    void a_version_stays_in_production_while_its_successor_is_copied() throws IOException {
+        write(stock, "POST", "registered-models/create");
+        write(stock, "POST", "model-versions/create", "source", "s3://1");
+        write(stock, "POST", "model-versions/transition-stage", "version", "1", "stage", "Production");
+        importing(false).pass();
+        stock.upload("run/weights", Files.write(home.resolve("weights"), new byte[16 << 20]));
+        write(stock, "POST", "model-versions/create", "source", stock.address("run"));
+        write(stock, "POST", "model-versions/transition-stage", "version", "2", "stage", "Production");
+        write(stock, "POST", "model-versions/transition-stage", "version", "1", "stage", "Archived");
+
+        Supplier<List<String>> stages = () -> at(ours).versions().values().stream()
+                .map(version -> version.path("current_stage").asText()).toList();
+        Map<String, List<String>> meanwhile = new HashMap<>();
+        new Mirror(new VersionCopy(stock, ours, true, line -> meanwhile.put(line.split(" ", 2)[0], stages.get())),
+                "stock", "ours", false).pass();
+
+        assertThat(meanwhile).containsEntry("copying", List.of("Production"));
+        assertThat(stages.get()).containsExactly("Archived", "Production");
     }
 }
