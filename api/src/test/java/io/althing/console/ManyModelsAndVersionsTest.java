@@ -82,7 +82,8 @@ class ManyModelsAndVersionsTest {
             region.propose(Town.OPERATOR, Town.version(new VersionId("n" + i)));
         }
         Map<String, Integer> read = new TreeMap<>();
-        for (String path : List.of("", "/models", "/models/digits", "/models/digits/edit", "/models/digits/register",
+        for (String path : List.of("", "/models", "/versions", "/models/digits", "/models/digits/edit",
+                "/models/digits/register",
                 "/models/digits/versions/v1", "/models/digits/versions/n1000/delete",
                 "/models/digits/compare?a=v1&b=n1000")) {
             rows.set(0);
