@@ -4,6 +4,7 @@ import io.althing.files.DurableFiles;
 import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +43,8 @@ public final class ArtifactStore {
     public static final String INCOMING = "incoming";
 
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactStore.class);
+    /** Then the other nodes are asked too, since a bucket may hang for minutes. */
+    private static final Duration BUCKET_FIRST = Duration.ofSeconds(5);
     private static final String DAMAGED = ".damaged";
 
     private final Path directory;
@@ -94,6 +98,18 @@ public final class ArtifactStore {
     public BucketTier moveTo(Bucket bucket, long cacheBytes, InstantSource clock) {
         tier = Optional.of(new BucketTier(this, bucket, cacheBytes, clock));
         return tier.orElseThrow();
+    }
+
+    /** Forgets what was moved to a bucket at another address. Call it before {@link #moveTo}. */
+    public void bucketAt(String address) throws IOException {
+        Path note = directory.resolve("bucket-address");
+        byte[] present = address.getBytes(StandardCharsets.UTF_8);
+        if (Files.exists(note) && !Arrays.equals(Files.readAllBytes(note), present)) {
+            for (Sha256 digest : withEnding(BucketTier.MOVED)) {
+                Files.delete(file(digest, BucketTier.MOVED));
+            }
+        }
+        DurableFiles.replace(note, present);
     }
 
     /** How many artifacts were moved to a bucket and are not on the disk. */
@@ -289,8 +305,9 @@ public final class ArtifactStore {
             }
         };
         listeners.add(listener);
-        Thread.startVirtualThread(() -> find(digest).ifPresentOrElse(file -> found.complete(Optional.of(file)),
-                () -> fetchers.forEach(fetcher -> fetcher.accept(digest))));
+        var unused = find(digest, BUCKET_FIRST)
+                .thenAccept(own -> own.ifPresentOrElse(file -> found.complete(Optional.of(file)),
+                        () -> fetchers.forEach(fetcher -> fetcher.accept(digest))));
         return found.completeOnTimeout(Optional.empty(), patience.toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((file, failure) -> listeners.remove(listener));
     }
@@ -353,6 +370,8 @@ public final class ArtifactStore {
         // a sweep that has just found the former file old must not delete this one
         findToName(digest);
         DurableFiles.publish(temporary, file(digest));
+        // the bytes may have come because the object is damaged
+        Files.deleteIfExists(file(digest, BucketTier.MOVED));
         Files.deleteIfExists(damaged(digest));
         listeners.forEach(listener -> listener.accept(digest));
     }

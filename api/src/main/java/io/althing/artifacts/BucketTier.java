@@ -85,15 +85,19 @@ public final class BucketTier {
             compare(bucket.list());
             listed = clock.instant();
         }
-        for (Sha256 digest : store.withEnding("")) {
-            if (size(digest).isEmpty()) {
-                upload(digest);
+        // a bucket at its quota refuses uploads until objects are deleted
+        try {
+            for (Sha256 digest : store.withEnding("")) {
+                if (size(digest).isEmpty()) {
+                    upload(digest);
+                }
             }
-        }
-        evict();
-        for (Sha256 digest : store.withEnding(DROPPED)) {
-            bucket.delete(digest);
-            Files.delete(store.file(digest, DROPPED));
+        } finally {
+            evict();
+            for (Sha256 digest : store.withEnding(DROPPED)) {
+                bucket.delete(digest);
+                Files.delete(store.file(digest, DROPPED));
+            }
         }
     }
 
@@ -171,6 +175,9 @@ public final class BucketTier {
         synchronized (store) {
             used.put(digest, clock.instant());
         }
+        if (store.isOnDisk(digest)) {
+            return;
+        }
         var mine = new CompletableFuture<Boolean>();
         CompletableFuture<Boolean> other = restoring.putIfAbsent(digest, mine);
         if (other != null) {
@@ -198,6 +205,7 @@ public final class BucketTier {
                 upload.write(ByteBuffer.wrap(chunk, 0, read));
             }
             upload.commit();
+            Files.writeString(store.file(digest, MOVED), Long.toString(Files.size(store.file(digest))));
         } catch (ArtifactFailure e) {
             if (e.reason() != ArtifactFailure.Reason.WRONG_DIGEST) {
                 throw e;

@@ -29,6 +29,7 @@ final class NodeArtifacts {
         if (config.storage().s3().isPresent()) {
             NodeConfig.S3 s3 = config.storage().s3().get();
             var bucket = new S3Bucket(closeStack.push(connect(s3)), folder(directory, config.node()));
+            store.bucketAt(s3.endpoint().map(server -> server + " ").orElse("") + bucket);
             LOG.info("Artifacts are stored in {}", bucket);
             closeStack.push(
                     store.moveTo(bucket, s3.cacheBytes().orElse(USUAL_CACHE_BYTES), InstantSource.system()).start());

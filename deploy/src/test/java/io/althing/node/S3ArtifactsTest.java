@@ -171,4 +171,26 @@ class S3ArtifactsTest {
         assertThat(bucket.list()).containsOnlyKeys(named, again);
         assertThat(new S3Bucket(s3, NodeArtifacts.folder(restored, "eu-1")).list()).isEmpty();
     }
+
+    @Test
+    void bytes_that_are_uploaded_again_replace_a_lost_object() throws Exception {
+        Sha256 digest = put(1000);
+        hoursPass();
+        bucket.delete(digest);
+        put(1000);
+        tier.tidy();
+
+        assertThat(bucket.list()).containsKey(digest);
+    }
+
+    @Test
+    void what_only_a_former_bucket_has_is_not_held() throws Exception {
+        store.bucketAt("one");
+        Sha256 digest = put(1000);
+        hoursPass();
+        store.bucketAt("one");
+        assertThat(store.held()).contains(digest);
+        store.bucketAt("another");
+        assertThat(store.held()).isEmpty();
+    }
 }
