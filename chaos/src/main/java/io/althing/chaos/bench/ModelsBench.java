@@ -58,6 +58,7 @@ final class ModelsBench {
 
     ModelsReport run(Population population) throws IOException, InterruptedException {
         List<Query> reads = Query.reads(population);
+        awaitRest();
         progress.accept("checking the answers");
         for (Query query : reads) {
             compare(query);
@@ -72,6 +73,18 @@ final class ModelsBench {
         }
         snapshotAndRestart(figures);
         return new ModelsReport(population, mlflow.flatMap(MlflowServer::version), rows, figures);
+    }
+
+    /** New nodes build the audit log's index, which would take the processors from the first loads. Waits five minutes at most. */
+    private void awaitRest() throws IOException, InterruptedException {
+        progress.accept("waiting until the nodes are idle");
+        for (int second = 0; second < 300; second++) {
+            double before = ProcessUse.of(pids(Server.ALTHING)).cpuSeconds();
+            Thread.sleep(Duration.ofSeconds(1));
+            if (ProcessUse.of(pids(Server.ALTHING)).cpuSeconds() - before < 0.15) {
+                return;
+            }
+        }
     }
 
     private static double mebibytes(List<Long> pids) throws IOException {
