@@ -211,13 +211,13 @@ public final class ConsoleResource implements Resource {
 
     private List<StoryLine> latest() {
         try {
-            // a client with a bad token would fill the list with the nodes' reports of it
-            return search
-                    .find(new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST, Optional.empty(),
-                            10 * RECENT))
-                    .entries().stream()
+            List<EntryRecord> all = search.find(new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST,
+                    Optional.empty(), 5 * RECENT)).entries();
+            // a client with a bad token would displace the changes within minutes
+            List<EntryRecord> changes = all.stream()
                     .filter(entry -> !(codec.events(entry.bytes()).getFirst() instanceof Event.OfNode)).limit(RECENT)
-                    .map(this::line).toList();
+                    .toList();
+            return (changes.isEmpty() ? all : changes).stream().limit(RECENT).map(this::line).toList();
         } catch (ColdStoreFault away) {
             return StoryLine.bare(unread(away));
         }
