@@ -20,6 +20,10 @@ final class Attempts {
         context.put(CALLER, caller).put(ROUTE, context.currentRoute().getPath());
     }
 
+    static void at(RoutingContext context, String route) {
+        context.put(ROUTE, route);
+    }
+
     static void of(RoutingContext context, Command command) {
         context.put(COMMAND, command);
     }

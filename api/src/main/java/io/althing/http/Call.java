@@ -364,4 +364,9 @@ public final class Call {
                     return answer(rows, show.apply(rows.value()));
                 }));
     }
+
+    /** Names the operation for the audit log, where one route serves several. */
+    public void is(String operation) {
+        Attempts.at(context, operation);
+    }
 }

@@ -70,11 +70,16 @@ public final class MlflowResource implements Resource {
         if (call.header("X-MLFLOW-WORKSPACE").filter(name -> !name.isBlank() && !name.equals("default")).isPresent()) {
             throw Refusals.invalid("Althing has no workspaces; unset MLFLOW_WORKSPACE.");
         }
-        return Optional.ofNullable(all.get(operation))
-                .or(() -> Optional.ofNullable(all.get(operation.replaceFirst(" webhooks/[^/]+", " webhooks/ID"))))
-                .orElseThrow(() -> Problem.of("no-such-path", 404, "There is no " + operation
-                        + ". Althing is a model registry: name it in MLFLOW_REGISTRY_URI, and your tracking server in MLFLOW_TRACKING_URI.")
-                        .asException())
+        String known = all.containsKey(operation)
+                ? operation
+                : operation.replaceFirst(" webhooks/[^/]+", " webhooks/ID");
+        if (all.containsKey(known)) {
+            call.is("MLflow's " + known.substring(known.indexOf(' ') + 1));
+        }
+        return Optional.ofNullable(all.get(known)).orElseThrow(() -> Problem.of("no-such-path", 404, "There is no "
+                + operation
+                + ". Althing is a model registry: name it in MLFLOW_REGISTRY_URI, and your tracking server in MLFLOW_TRACKING_URI.")
+                .asException())
                 .apply(new Exchange(call, api.ids()));
     }
 

@@ -102,12 +102,16 @@ final class ModelCommands {
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Parameters(paramLabel = "NEW_NAME", description = "what callers of the new interface ask for, such as churn-2") ModelName to)
             throws InterruptedException {
-        JsonNode copy = new ModelFork(cluster.client("operator"), model, to, cluster::progress).copy(version);
+        ApiClient client = cluster.client("operator");
+        boolean segment = SegmentCommands.mainModel(client, to).equals(model);
+        JsonNode copy = new ModelFork(client, model, to, cluster::progress).copy(version);
         return cluster.print(copy, (json, out) -> {
             out.println("copied " + model + " " + version + " to " + to + ". Next:");
             out.println("  1. althing rollout start " + to + " " + version);
-            out.println("  2. move each caller to /v2/models/" + to + "/infer");
-            out.println("  3. althing model stop " + model + " --reason 'callers use " + to + "'");
+            if (!segment) {
+                out.println("  2. move each caller to /v2/models/" + to + "/infer");
+                out.println("  3. althing model stop " + model + " --reason 'callers use " + to + "'");
+            }
         });
     }
 

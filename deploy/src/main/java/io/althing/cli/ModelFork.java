@@ -14,12 +14,12 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ModelPolicies;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Copies a version to a model of its own. The version comes last, so it never exists without the tags by which policies ask for approvals. */
@@ -94,10 +94,21 @@ record ModelFork(ApiClient client, ModelName from, ModelName to, Consumer<String
     private JsonNode registered(JsonNode source, VersionId version) {
         ObjectNode body = only(source, "version", "description", "artifacts", "ioSchema", "lineage", "metrics");
         // parent and base are versions of the same model
-        body.withObjectProperty("lineage").remove(List.of("parent", "base"));
+        ObjectNode lineage = body.withObjectProperty("lineage");
+        lineage.remove("parent");
+        if (lineage.has("base") && !hasCopy(lineage.get("base").asText())) {
+            progress.accept("warning: " + to + " has no copy of the base " + lineage.remove("base").asText() + ", so "
+                    + version + " is a full version there");
+        }
         return find(path(to) + "/versions/" + version)
                 .filter(copy -> only(copy, "artifacts", "ioSchema").equals(only(source, "artifacts", "ioSchema")))
                 .orElseGet(() -> send(ApiRequest.post(path(to) + "/versions", body)));
+    }
+
+    private boolean hasCopy(String version) {
+        Function<ModelName, Optional<JsonNode>> files = model -> find(path(model) + "/versions/" + version)
+                .map(found -> found.path("artifacts"));
+        return files.apply(to).equals(files.apply(from));
     }
 
     private Map<String, String> tags(ModelName model) {

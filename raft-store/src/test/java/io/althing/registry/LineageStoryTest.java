@@ -150,6 +150,34 @@ public class LineageStoryTest {
     }
 
     @Test
+    void a_rollback_of_a_micro_version_does_not_promote_the_next_one() {
+        town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 60_000)), policy -> policy);
+        town.live(micro("v1.1", V1));
+        town.live(micro("v1.2", V1));
+        assertThat(town.target(EU).words()).startsWith("v1.1 and v1.2");
+        assertThat(afterRollbackOf("v1.1")).isEqualTo("v1");
+    }
+
+    @Test
+    void a_component_that_only_the_holdback_gets_is_not_served() {
+        town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 60_000)), policy -> policy);
+        ranker(V1);
+        town.live(V2);
+        assertThat(town.refused(OPERATOR, rollout(RANKER, V1)).detail()).contains("needs the component digits v1");
+    }
+
+    @Test
+    void a_segment_keeps_no_micro_version_that_its_main_model_has_skipped() {
+        town = Town.serving(0);
+        TownSegment pro = TownSegment.created(town, "pro");
+        town.live(micro("v1.1", V1));
+        pro.live(ready(version(pro.model(), "v1.1", List.of(), List.of(), Optional.empty())));
+        town.live(micro("v1.2", V1));
+        afterRollbackOf("v1.2");
+        assertThat(town.state().get(Table.TARGETS, Table.key(pro.model(), AP)).orElseThrow().stable()).isEmpty();
+    }
+
+    @Test
     void a_full_version_returns_to_the_micro_version_before_it() {
         town.live(micro("v1.1", V1));
         town.live(V2);

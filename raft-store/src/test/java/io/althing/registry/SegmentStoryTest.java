@@ -185,4 +185,14 @@ class SegmentStoryTest {
         assertThat(pro.targets()).containsOnly("nothing");
         assertThat(Segment.of(town.state(), DIGITS)).isEmpty();
     }
+
+    @Test
+    void late_harm_in_one_region_moves_no_segment_in_another() {
+        RolloutId id = town.live(V2);
+        pro.live(V2);
+        town.does(Town.agent(US), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, US));
+
+        assertThat(town.target(US).stable()).contains(Town.V1);
+        assertThat(town.state().get(Table.TARGETS, Table.key(pro.model(), AP)).orElseThrow().stable()).contains(V2);
+    }
 }

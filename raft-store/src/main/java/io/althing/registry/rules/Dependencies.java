@@ -54,6 +54,12 @@ public final class Dependencies {
         return state.get(Table.VERSIONS, Table.key(model, version)).flatMap(found -> found.lineage().base());
     }
 
+    /** Whether the version is a micro-version of the other one or of its base, and so may have learnt the same. */
+    static boolean continues(RegistryState state, ModelName model, VersionId version, VersionId other) {
+        return base(state, model, version).filter(its -> its.equals(base(state, model, other).orElse(other)))
+                .isPresent();
+    }
+
     /** Why the version cannot be rolled out in all these regions. */
     static Optional<Outcome> refusal(RegistryState state, ModelVersion version, List<Region> scope) {
         String fit = scope.stream().filter(region -> obstacle(state, version, List.of(region)).isEmpty())
@@ -83,7 +89,7 @@ public final class Dependencies {
             return Optional.of(without).filter(some -> !some.isEmpty()).map(some -> version.model() + " "
                     + version.version() + " is a micro-version, and "
                     + RolloutEnd.names(some) + " could not return to its base " + base
-                    + ", which has failed or was not served there. Register it as a full version, or first: althing rollout start "
+                    + ", which has failed, was stopped or was never served there. Register it as a full version, or first: althing rollout start "
                     + version.model() + " " + base + " " + TokenDecisions.option(some));
         }));
     }
@@ -102,7 +108,7 @@ public final class Dependencies {
                 version.lineage().allComponents().stream().map(Dependency::ref).flatMap(component -> lack(regions,
                         region -> stable(state, component, region),
                         "the component " + component.model() + " " + component.version()
-                                + ", which is not the stable version in ",
+                                + ", which is not the stable version of most users in ",
                         ". To serve it there: althing rollout start " + component.model() + " " + component.version())))
                 .map(what -> version.model() + " " + version.version() + " needs " + what);
     }
@@ -114,11 +120,12 @@ public final class Dependencies {
                 : Stream.of(what + RolloutEnd.names(without) + remedy + " " + TokenDecisions.option(without));
     }
 
-    /** Whether the version is the stable one by the region's target, and has users by its last report. */
+    /** Whether the version is the stable one of at least half of the users by the region's target, and has users by its last report. */
     private static boolean stable(RegistryState state, VersionRef component, Region region) {
         return state.get(Table.TARGETS, Table.key(component.model(), region))
                 .filter(target -> target.stable().equals(Optional.of(component.version())))
                 .filter(target -> target.fault().filter(fault -> fault.version().equals(component.version())).isEmpty())
+                .filter(target -> target.canary().map(CanaryShare::live).orElse(0) <= PolicyRules.FULL / 2)
                 .flatMap(ServingTarget::actual).filter(actual -> actual.answersWith(component.version())).isPresent();
     }
 

@@ -221,7 +221,10 @@ final class EmergencyRollback {
     private static List<RegionRollout> monitoring(RegistryState state, Command.RollbackModel command,
             VersionId version, List<ServingTarget> concerned, Predicate<Rollout> which) {
         return Rollbacks.running(state, command.model())
-                .filter(r -> !r.version().equals(version)).filter(which).stream()
+                .filter(r -> !r.version().equals(version)).filter(which)
+                .filter(r -> command.to().equals(Optional.of(r.version()))
+                        || !Dependencies.continues(state, r.model(), r.version(), version))
+                .stream()
                 .flatMap(r -> Rollbacks.parts(state, r).stream())
                 .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
                         && concerned.stream().anyMatch(t -> t.region().equals(p.region())))

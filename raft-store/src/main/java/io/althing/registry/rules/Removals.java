@@ -144,10 +144,10 @@ public final class Removals {
 
     /** Why the model cannot be deleted or renamed now, for people. */
     public static Optional<String> use(RegistryState state, ModelName model) {
-        return Segments.use(state, model).or(() -> service(state, model));
+        return Segments.use(state, model).or(() -> service(state, model)).or(() -> Dependencies.use(state, model));
     }
 
-    private static Optional<String> service(RegistryState state, ModelName model) {
+    static Optional<String> service(RegistryState state, ModelName model) {
         List<ServingTarget> targets = state.all(Table.TARGETS, model + "/").stream()
                 .filter(target -> held(state, target).findAny().isPresent()).toList();
         String regions = RolloutEnd.names(targets.stream().map(ServingTarget::region).toList());
@@ -155,7 +155,7 @@ public final class Removals {
             return Optional.of("it is served in " + regions + "; stop it first: althing model stop " + model);
         }
         return targets.isEmpty()
-                ? open(state, model).findFirst().map(Removals::unfinished).or(() -> Dependencies.use(state, model))
+                ? open(state, model).findFirst().map(Removals::unfinished)
                 : Optional.of("its stop is not confirmed in " + regions);
     }
 

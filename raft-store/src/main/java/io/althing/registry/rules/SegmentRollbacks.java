@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,9 +47,21 @@ final class SegmentRollbacks {
         }
         var story = new PendingEvents(context);
         story.addAll(accepted.events());
+        if (!(context.proposal().command() instanceof Command.RollbackModel)) {
+            List.copyOf(left.keySet()).forEach(leaving -> left.computeIfPresent(leaving,
+                    (same, regions) -> regions.isEmpty() ? without(story.state(), leaving).orElse(null) : regions));
+        }
         left.forEach((leaving, regions) -> Segment.of(context.state(), leaving.model())
                 .forEach(segment -> follow(story, context.in(story.state()), segment, leaving, regions)));
         return story.accepted();
+    }
+
+    /** Where the main model has left a quarantined version, since one region's verdict may move only that region; empty if nowhere. */
+    private static Optional<List<Region>> without(RegistryState state, Leaving leaving) {
+        List<Region> all = Regions.all(state);
+        List<Region> rid = all.stream().filter(region -> state.get(Table.TARGETS, Table.key(leaving.model(), region))
+                .filter(target -> leaving.version().filter(target::names).isPresent()).isEmpty()).toList();
+        return Optional.of(rid).filter(some -> !some.isEmpty()).map(some -> some.equals(all) ? List.of() : some);
     }
 
     /** What leaves which regions; an empty list stands for all. */
@@ -88,6 +101,22 @@ final class SegmentRollbacks {
                     EmergencyRollback.rollback(now, new Command.RollbackModel(segment.servedBy(), Optional.of(copy),
                             Optional.empty(), regions, Segment.SAME_FILES + segment.model() + " " + original)));
         }
+        List<Region> behind = EmergencyRollback.in(EmergencyRollback.served(now.state(), segment.servedBy()), regions)
+                .stream()
+                .filter(target -> servesSkipped(now.state(), segment, target, original)).map(ServingTarget::region)
+                .toList();
+        if (!behind.isEmpty()) {
+            add(story, now, StopServing.stop(now, new Command.StopServing(segment.servedBy(), behind,
+                    "its main model has gone back behind the micro-version that it has")));
+        }
+    }
+
+    /** Whether the segment has the copy of a micro-version that the main model has skipped on its way back from another. */
+    private static boolean servesSkipped(RegistryState state, Segment segment, ServingTarget own, VersionId left) {
+        Predicate<VersionId> related = version -> Dependencies.continues(state, segment.model(), version, left);
+        return own.stable().filter(related).filter(version -> isCopy(state, segment, version, version)).isPresent()
+                && state.get(Table.TARGETS, Table.key(segment.model(), own.region())).flatMap(ServingTarget::stable)
+                        .filter(related).isEmpty();
     }
 
     /** A refusal means that the segment has nothing to give up in those regions. */

@@ -4,6 +4,7 @@ import io.althing.registry.Applied;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.Index;
 import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
@@ -13,7 +14,6 @@ import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Segment;
-import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import java.util.List;
@@ -53,7 +53,7 @@ final class Segments {
             return Optional.of(DecisionContext.refuse(new Rejection.NotFound("model", own.value(),
                     "there is no model '" + own + "' for the segment's versions; create it first")));
         }
-        return Removals.use(state, own).map(why -> DecisionContext.notNow("in-use",
+        return Removals.service(state, own).map(why -> DecisionContext.notNow("in-use",
                 own + " would get users of " + command.model() + " without a rollout: " + why));
     }
 
@@ -102,10 +102,8 @@ final class Segments {
     }
 
     private static Optional<Outcome> quarantined(RegistryState state, ModelVersion copy, ModelName main) {
-        return Stream
-                .concat(Stream.of(copy.version()), state.all(Table.SERVED, main + "/").stream().map(Served::version))
-                .distinct().flatMap(version -> state.get(Table.VERSIONS, Table.key(main, version)).stream())
-                .filter(original -> original.quarantine().isPresent() && SegmentRollbacks.sameFiles(original, copy))
+        return Index.Versions.QUARANTINED.of(state, main + "/")
+                .filter(original -> SegmentRollbacks.sameFiles(original, copy))
                 .findFirst().map(original -> DecisionContext.notNow("quarantined", "version '" + copy.version()
                         + "' has the files of " + main + " " + original.version() + ", which is quarantined ("
                         + original.quarantine().orElseThrow() + "); give a reason to roll it out"));
