@@ -2,6 +2,7 @@ package io.althing.console;
 
 import io.althing.registry.Dependency;
 import io.althing.registry.Dependents;
+import io.althing.registry.Index;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
@@ -35,19 +36,22 @@ public record Relative(String kind, String words, Optional<String> address) {
     }
 
     /**
-     * No index has the children, so they are looked for among a few versions.
+     * Until the index is complete, children are looked for among a few versions.
      *
      * @param newest the model's newest versions, and {@code more} whether it has others
      */
     static List<Relative> madeFrom(RegistryState state, ModelVersion version, List<String> newest, boolean more) {
         Dependency itself = Dependency.on(version.model(), version.version());
-        Stream<VersionRef> children = newest.stream()
-                .flatMap(name -> state.get(Table.VERSIONS, Table.key(version.model(), name)).stream())
+        boolean indexed = Index.complete(state);
+        Stream<VersionRef> children = (indexed
+                ? Index.children(state, version.version(), version.model() + "/")
+                : newest.stream().map(name -> Table.key(version.model(), name)))
+                .flatMap(key -> state.get(Table.VERSIONS, key).stream())
                 .filter(other -> isParent(version, other)).map(child -> new VersionRef(child.model(), child.version()));
         String ofModel = "model=" + version.model();
         return Stream.of(
                 some("children", version, children, ofModel + "&parent=" + version.version(),
-                        more && !newest.contains(version.version().value())),
+                        !indexed && more && !newest.contains(version.version().value())),
                 some("micro-versions", version, Dependents.OF_BASE.of(state, itself),
                         ofModel + "&base=" + version.version(), false),
                 some("component of", version, Dependents.OF_COMPONENT.of(state, itself), "component=" + itself, false))

@@ -3,9 +3,9 @@ package io.althing.registry;
 import io.althing.registry.RegistryState.Row;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -137,11 +137,12 @@ public final class Index {
      * @return false if it gave up, since so few rows match that reading the table in its own order is quicker
      */
     public static boolean fills(int pageSize, Stream<String> keys, Consumer<String> each) {
-        Iterator<String> rest = keys.iterator();
-        for (long left = 10_000 + 2L * pageSize; left > 0 && rest.hasNext(); left--) {
-            each.accept(rest.next());
-        }
-        return !rest.hasNext();
+        // an iterator would take a whole batch of keys before the page can end the list
+        var left = new AtomicLong(10_000 + 2L * pageSize);
+        return keys.allMatch(key -> {
+            each.accept(key);
+            return left.decrementAndGet() > 0;
+        });
     }
 
     private static Stream<Dated> newestFirst(RegistryState state, String prefix, long from) {

@@ -146,12 +146,12 @@ final class Settling {
     /** The root of the whole tree, which a node signs a moment after the last entry; empty if the log has grown since the status. */
     private Optional<String> root(NodeStatus status) throws InterruptedException {
         try {
-            return Waiting.value(status.node() + " serves a checkpoint of all entries", STREAMS,
+            String size = Long.toString(status.auditSize());
+            List<String> signed = Waiting.value(status.node() + " serves a checkpoint of all entries", STREAMS,
                     () -> checkpoint(status.node())
-                            .filter(lines -> lines.get(1).equals(Long.toString(status.auditSize())))
-                            .map(lines -> Optional.of(lines.get(2)))
-                            .or(() -> arena.status(status.node()).filter(now -> now.auditSize() > status.auditSize())
-                                    .map(grown -> Optional.empty())));
+                            .filter(lines -> lines.get(1).equals(size) || arena.status(status.node())
+                                    .filter(now -> now.auditSize() > status.auditSize()).isPresent()));
+            return Optional.of(signed.get(2)).filter(root -> signed.get(1).equals(size));
         } catch (UserError inVain) {
             recorder.note(HistoryChecks.FAULTS, inVain.text());
             return Optional.of("");
