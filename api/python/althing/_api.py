@@ -95,7 +95,7 @@ class Api:
                     self.region = region
                     return answer.json
                 by_node = str(answer.json.get("type")).startswith(_PROBLEMS)
-                passing = answer.status >= 500 or answer.status in _BUSY
+                passing = (answer.status >= 500 or answer.status in _BUSY) and answer.json.get("rule") != "removed-since"
                 # a refused token says nothing of an earlier request with the same key
                 if by_node and not passing and not (unknown and key and answer.status in (401, 403)):
                     self.region = region

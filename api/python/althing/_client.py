@@ -239,7 +239,7 @@ def _lineage(lineage: Mapping[str, Any]) -> Json:
     fields = _given(**lineage)
     parameters = fields.pop("parameters", {})
     lists = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
-    lists = {name: [items] if isinstance(items, str) else list(items) for name, items in lists.items()}
+    lists = {name: [items] if isinstance(items, str) else sorted(items) for name, items in lists.items()}
     return {**_values.texts(fields), **lists, "parameters": _values.texts(parameters)}
 
 

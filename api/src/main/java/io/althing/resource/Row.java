@@ -48,7 +48,7 @@ record Row<T>(String noun, Function<RegistryState, Optional<T>> find, BiFunction
         return call.readBack(receipt, find).map(read -> {
             if (read.value().isEmpty()) {
                 throw Problem.of("outcome-unknown", 504, "the change took effect at index " + receipt.index()
-                        + "; since then somebody has removed the " + noun).asException();
+                        + "; since then somebody has removed the " + noun).with("rule", "removed-since").asException();
             }
             return written(call, receipt, status, read.value().get());
         });

@@ -100,11 +100,16 @@ function upload(file, digest) {
 }
 
 function pairs(name) {
-  return Object.fromEntries(field(name).split('\n').filter(line => line.trim()).map(line => {
-    const pair = line.match(/^\s*([^=\s][^=]*?)\s*=\s*(.*?)\s*$/);
-    if (!pair) throw new Error(`The line "${line}" of the ${name} is not NAME=VALUE`);
-    return pair.slice(1);
-  }));
+  const found = new Map();
+  for (const line of field(name).split('\n').map(text => text.trim()).filter(Boolean)) {
+    // a metric's value is a number, while its name may be recall@fpr=0.01
+    const [, key, value] = line.match(name === 'metrics' ? /^([^=].*?)\s*=\s*([^=]*)$/ : /^([^=]+?)\s*=\s*(.*)$/) ?? [];
+    if (!key) throw new Error(`The line "${line}" of the ${name} is not NAME=VALUE`);
+    if (/^[^=]+=[^=([{"']*,\s*[\w.-]+\s*=/.test(line)) throw new Error(`The line "${line}" has several ${name}; write each on its own line`);
+    if (found.has(key)) throw new Error(`The ${name} name ${key} twice`);
+    found.set(key, value);
+  }
+  return Object.fromEntries(found);
 }
 
 function typedSchema() {
@@ -120,11 +125,14 @@ function written({inputs, outputs}) {
   return `{"inputs": [${list(inputs)}],\n"outputs": [${list(outputs)}]}`;
 }
 
-// Whether the file allows what was registered for another version, which may fix lengths that the file leaves open.
-function allows(own, registered) {
-  return ['inputs', 'outputs'].every(side => (side === 'outputs' || own[side].length === registered[side].length) && registered[side].every(wanted => {
-    const {datatype, shape} = own[side].find(({name}) => name === wanted.name) ?? {};
-    return datatype === wanted.datatype && (!shape || (shape.length === wanted.shape.length && shape.every((length, i) => length === wanted.shape[i] || length < 0 || wanted.shape[i] < 0)));
+// The file's tensors, each as it was registered for another version if the file allows that: it may leave lengths open, and knows nothing optional.
+function likeRegistered(own, registered) {
+  const allows = ({name, datatype, shape}, wanted) => name === wanted.name && datatype === wanted.datatype
+    && (!shape || (shape.length === wanted.shape.length && shape.every((length, i) => length === wanted.shape[i] || length < 0 || wanted.shape[i] < 0)));
+  return Object.fromEntries(['inputs', 'outputs'].map(side => {
+    const tensors = own[side].map(tensor => registered[side].find(wanted => allows(tensor, wanted)) ?? tensor);
+    const same = tensors.length === registered[side].length && registered[side].every(wanted => tensors.includes(wanted));
+    return [side, same ? registered[side] : tensors];
   }));
 }
 
@@ -170,8 +178,8 @@ async function newVersion() {
     if (!isOnnx() || !form.elements.files.files.length) return;
     try {
       const {file, schema} = await inspect();
-      const same = registered && allows(schema, registered);
-      const text = written(same ? registered : schema);
+      const text = written(registered ? likeRegistered(schema, registered) : schema);
+      const same = registered && text === written(registered);
       // an edit stays while the file says the same
       if (text !== offered || !field('ioSchema')) form.elements.ioSchema.value = offered = text;
       note.className = registered && !same ? 'doubtful' : 'note';
@@ -250,11 +258,21 @@ function rename() {
   });
 }
 
+// The revision covers neither a model's versions nor aliases.
+async function requireSameLoss() {
+  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(15_000)}).then(answer => answer.text()).catch(() => '');
+  const now = new DOMParser().parseFromString(page, 'text/html').querySelector('#loss');
+  if (now?.textContent !== document.querySelector('#loss').textContent) {
+    throw new Error(`Nothing was deleted: ${now ? 'what would go has changed since you opened the page' : 'the node does not offer this deletion now'}. Reload the page`);
+  }
+}
+
 function remove() {
   const {path} = form.dataset;
   const [, , model, , version] = path.split('/');
   onSubmit(async () => {
     if (field('confirmed') !== (version ?? model)) throw new Error(`To confirm, type ${version ?? model}`);
+    if (!unsettled.key) await requireSameLoss();
     await change('DELETE', `/v1${path}${field('reason') && `?reason=${encodeURIComponent(field('reason'))}`}`, undefined, asShown());
     return version ? `/console/models/${model}` : '/console/models';
   });

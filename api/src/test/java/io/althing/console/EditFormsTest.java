@@ -46,6 +46,9 @@ class EditFormsTest {
         browser.follow("Edit");
         browser.type("[name=owner]", "growth");
         browser.type("[data-key=tier] textarea", "2");
+        browser.type("[name=tags]", "team=risk, tier=1");
+        browser.press("Save");
+        browser.await("document.body.innerText.includes('write each on its own line')");
         browser.type("[name=tags]", "team = risk");
         browser.value("document.querySelector('[data-key=old] input').click()");
         browser.press("Save");
@@ -84,6 +87,16 @@ class EditFormsTest {
         browser.press("Delete");
         arrive("");
         assertThat(browser.text()).contains("No model yet");
+    }
+
+    @Test
+    void a_deletion_takes_no_version_that_came_after_the_form_was_opened() throws Exception {
+        browser.follow("Delete");
+        Moves.register(region, Town.V2);
+        browser.type("[name=confirmed]", "digits");
+        browser.press("Delete");
+        browser.await("document.body.innerText.includes('what would go has changed')");
+        assertThat(region.as(Town.OPERATOR).get("/v1/models/digits/versions/v2").status()).isEqualTo(200);
     }
 
     @Test
