@@ -59,7 +59,7 @@ class MlflowClientTest {
             story(other(leader), Map.of("LEADER_PID", Long.toString(cluster.node(leader).orElseThrow().pid())));
             assertThat(cluster.node(leader).orElseThrow().exitCode(PATIENCE)).hasValue(137);
             String elected = "/v1/audit/entries?event=leader-elected";
-            cluster.until("both elections in the audit log", PATIENCE,
+            Await.fixed().until("both elections in the audit log", PATIENCE,
                     () -> cluster.client("admin").need(ApiRequest.get(elected)).json().path("items").size() > 1);
         }
     }
