@@ -75,16 +75,17 @@ final class ModelsBench {
         return new ModelsReport(population, mlflow.flatMap(MlflowServer::version), rows, figures);
     }
 
-    /** New nodes build the audit log's index, which would take the processors from the first loads. Waits five minutes at most. */
+    /** New nodes build the audit log's index, which would take the processors from the first loads. Waits half an hour at most. */
     private void awaitRest() throws IOException, InterruptedException {
         progress.accept("waiting until the nodes are idle");
-        for (int second = 0; second < 300; second++) {
+        for (int second = 0; second < 1800; second++) {
             double before = ProcessUse.of(pids(Server.ALTHING)).cpuSeconds();
             Thread.sleep(Duration.ofSeconds(1));
             if (ProcessUse.of(pids(Server.ALTHING)).cpuSeconds() - before < 0.15) {
                 return;
             }
         }
+        progress.accept("warning: the nodes are still busy, so their figures will be too low");
     }
 
     private static double mebibytes(List<Long> pids) throws IOException {

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,6 +146,7 @@ class MirrorTest {
     }
 
     @Test
+    @Tag("long")
     void a_version_stays_in_production_while_its_successor_is_copied() throws IOException {
         write(stock, "POST", "registered-models/create");
         write(stock, "POST", "model-versions/create", "source", "s3://1");
