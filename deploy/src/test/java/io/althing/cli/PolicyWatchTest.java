@@ -117,7 +117,7 @@ class PolicyWatchTest extends PolicyWatchSetUp {
 
     @ParameterizedTest
     @CsvSource({"409,rollout-in-flight", "409,open-rollback-vote", "409,frozen", "409,agent-rolled-back",
-            "409,on-hold", "404,not-found"})
+            "409,on-hold", "409,dependency", "404,not-found"})
     void a_changed_file_whose_rollout_must_wait_starts_it_later_although_the_version_had_one(int status, String rule)
             throws IOException {
         had(List.of("OLDER v7", "OLD v8"));
