@@ -2,7 +2,6 @@ package io.althing.catalog;
 
 import io.althing.registry.Index;
 import io.althing.registry.Model;
-import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
@@ -73,8 +72,7 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
     }
 
     private static boolean called(RegistryState state, ModelName model, String part) {
-        return contains(model.value(), part) || state.get(Table.MODEL_DETAILS, model.value())
-                .flatMap(ModelDetails::title).filter(title -> contains(title, part)).isPresent();
+        return contains(model.value(), part) || model.title(state).filter(title -> contains(title, part)).isPresent();
     }
 
     static boolean contains(String text, String part) {

@@ -1,14 +1,5 @@
 package io.althing.console;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Predicate;
-import io.althing.catalog.ModelEntry;
-import io.althing.registry.RegistryState;
-import io.althing.registry.ServingTarget;
-import io.althing.registry.Rollout;
-import io.althing.registry.TableScan;
-import io.althing.registry.ModelDetails;
 import io.althing.catalog.Condition;
 import io.althing.catalog.Found;
 import io.althing.catalog.ModelEntry;
@@ -16,9 +7,13 @@ import io.althing.catalog.ModelSearch;
 import io.althing.catalog.Order;
 import io.althing.http.ProblemException;
 import io.althing.registry.Model;
-import io.althing.registry.ModelDetails;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -95,7 +90,7 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
         String name = model.name().value();
         return search.finds("owner", model.owner())
                 && (search.finds("q", name, model.description())
-                        || state.get(Table.MODEL_DETAILS, name).flatMap(ModelDetails::title)
+                        || model.name().title(state)
                                 .filter(title -> search.finds("q", name, title, model.description())).isPresent())
                 && search.get("region").map(region -> state.get(Table.TARGETS, Table.key(name, region))
                         .filter(ModelList::serves).isPresent()).orElse(true);

@@ -42,6 +42,11 @@ record Clause(boolean tag, String key, String operator, List<String> values) {
 
     /** Goes back only to the last {@code %}; a regular expression may take exponential time. */
     private static boolean like(String pattern, String text) {
+        int end = pattern.length() - 1;
+        if (pattern.startsWith("%") && pattern.indexOf('%', 1) == end && pattern.indexOf('_') < 0
+                && pattern.indexOf('\\') < 0) {
+            return text.contains(pattern.substring(1, end));
+        }
         int at = 0;
         int afterAny = -1;
         int resume = 0;

@@ -52,16 +52,22 @@ final class Fields {
     }
 
     private void add(String name, JsonNode value) {
-        values.computeIfAbsent(CAPITAL.matcher(name).replaceAll("_$0").toLowerCase(Locale.ROOT),
+        values.computeIfAbsent(
+                name.equals(name.toLowerCase(Locale.ROOT))
+                        ? name
+                        : CAPITAL.matcher(name).replaceAll("_$0").toLowerCase(Locale.ROOT),
                 first -> new ArrayList<>()).add(value);
     }
 
     List<String> texts(String name) {
-        List<JsonNode> all = values.getOrDefault(name, List.of());
-        if (all.stream().anyMatch(JsonNode::isContainerNode)) {
-            throw Refusals.invalid("Invalid value for parameter '" + name + "': it must be a text.");
+        List<String> texts = new ArrayList<>();
+        for (JsonNode value : values.getOrDefault(name, List.of())) {
+            if (value.isContainerNode()) {
+                throw Refusals.invalid("Invalid value for parameter '" + name + "': it must be a text.");
+            }
+            texts.add(value.asText());
         }
-        return all.stream().map(JsonNode::asText).toList();
+        return texts;
     }
 
     /** The value, also if it is empty. */
@@ -70,7 +76,7 @@ final class Fields {
         if (all.size() > 1) {
             throw Refusals.invalid("Parameter '" + name + "' has several values; give one.");
         }
-        return all.stream().findFirst();
+        return all.isEmpty() ? Optional.empty() : Optional.of(all.getFirst());
     }
 
     Optional<String> text(String name) {

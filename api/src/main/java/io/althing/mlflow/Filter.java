@@ -95,7 +95,12 @@ record Filter(List<Clause> clauses, boolean prompts) {
     }
 
     boolean allows(String attribute, Supplier<String> value) {
-        return on(attribute).allMatch(clause -> clause.matches(value.get()));
+        for (Clause clause : clauses) {
+            if (clause.on(attribute) && !clause.matches(value.get())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** No comparison holds for a missing tag. */

@@ -32,4 +32,9 @@ final class RecentRows implements RegistryState {
     public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
         return state.range(table, prefix, after, limit);
     }
+
+    @Override
+    public List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
+        return state.keys(table, prefix, after, limit);
+    }
 }

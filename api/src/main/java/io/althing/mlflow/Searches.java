@@ -1,11 +1,10 @@
 package io.althing.mlflow;
 
-import io.althing.registry.Index;
 import io.althing.audit.json.Json;
 import io.althing.catalog.Prompts;
 import io.althing.http.Answer;
 import io.althing.registry.DeclaredStage;
-import io.althing.registry.ModelDetails;
+import io.althing.registry.Index;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
@@ -91,22 +90,17 @@ final class Searches {
 
     /** The models whose names match, as far as they can contribute to the page. */
     private void eachModel(BiConsumer<String, ModelName> each) {
-        BiConsumer<String, ModelDetails.Ref> matching = (name, ref) -> {
-            if (filter.allows(Ranking.NAME, () -> name)) {
-                each.accept(name, ref.model());
-            }
-        };
-        Consumer<String> named = name -> state.get(Table.MODELS_BY_TITLE, name)
-                .ifPresent(ref -> matching.accept(name, ref));
+        Predicate<String> matches = name -> filter.allows(Ranking.NAME, () -> name);
+        Consumer<String> named = name -> state.get(Table.MODELS_BY_TITLE, name).filter(ref -> matches.test(name))
+                .ifPresent(ref -> each.accept(name, ref.model()));
         filter.only(Ranking.NAME).ifPresentOrElse(names -> names.forEach(named), () -> {
             String prefix = prefix();
             Optional<String> last = ranking.after().map(Ranking.Place::name)
                     .filter(name -> ranking.byName() && name.startsWith(prefix));
             last.ifPresent(named);
-            scan(Table.MODELS_BY_TITLE, prefix, last, row -> {
-                matching.accept(row.key(), row.value());
-                return !(ranking.byName() && ranking.full());
-            });
+            TableScan.keys(state, Table.MODELS_BY_TITLE, prefix, last)
+                    .takeWhile(name -> !(ranking.full() && ranking.byName()))
+                    .filter(matches).forEach(name -> each.accept(name, ModelName.of(name)));
         });
     }
 
@@ -147,7 +141,7 @@ final class Searches {
 
     private boolean fewModels() {
         return !prefix().isEmpty()
-                && state.range(Table.MODELS_BY_TITLE, prefix(), Optional.empty(), FEW_MODELS).size() < FEW_MODELS;
+                && state.keys(Table.MODELS_BY_TITLE, prefix(), Optional.empty(), FEW_MODELS).size() < FEW_MODELS;
     }
 
     /** What every matching name begins with. */

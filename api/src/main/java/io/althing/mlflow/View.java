@@ -15,12 +15,11 @@ import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The registry at one moment, as MLflow's clients see it. Lookups throw the refusal that clients expect. One thread. */
 final class View {
@@ -28,6 +27,9 @@ final class View {
     static final String FILES = "/api/2.0/mlflow-artifacts/artifacts/";
     /** The proxy's folder with the files of each version. */
     static final String VERSIONS = StoredFile.VERSIONS + "/";
+
+    /** So many more keys cost about as much as one more range. */
+    private static final int READ_AHEAD = 16;
 
     private final RegistryState state;
     private final String origin;
@@ -72,13 +74,17 @@ final class View {
     }
 
     VersionDetails aliased(String name, String alias) {
-        ModelName model = model(name).model();
         if (alias.equalsIgnoreCase("latest")) {
-            return newest(model)
+            return newest(model(name).model())
                     .orElseThrow(() -> Refusals.notFound("Latest version not found for model " + name + "."));
         }
-        return state.get(Table.ALIASES, Table.key(model, Names.alias(alias))).flatMap(this::target)
-                .orElseThrow(() -> Refusals.invalid("Registered model alias " + alias + " not found."));
+        for (Alias each : aliases(ModelName.of(name))) {
+            if (each.name().value().equals(alias) && target(each).isPresent()) {
+                return target(each).orElseThrow();
+            }
+        }
+        model(name);
+        throw Refusals.invalid("Registered model alias " + Names.alias(alias) + " not found.");
     }
 
     private Optional<VersionDetails> target(Alias alias) {
@@ -91,13 +97,22 @@ final class View {
 
     /** The highest version of each of these stages; none means all. */
     List<VersionDetails> latest(ModelName model, List<DeclaredStage> stages) {
-        UnaryOperator<Optional<VersionDetails>> nextStage = last -> state.range(Table.VERSIONS_BY_STAGE, model + "/",
-                last.map(version -> VersionDetails.ofStage(model, version.stage()) + "~"), 1).stream().findFirst()
-                .flatMap(row -> state.get(Table.VERSION_DETAILS, row.value().key()));
-        return Stream.iterate(nextStage.apply(Optional.empty()), Optional::isPresent, nextStage)
-                .flatMap(Optional::stream)
-                .filter(version -> stages.isEmpty() || stages.contains(version.stage()))
-                .sorted(Comparator.comparing(VersionDetails::stage)).toList();
+        Map<DeclaredStage, VersionDetails> found = new EnumMap<>(DeclaredStage.class);
+        List<String> keys;
+        String stage = "";
+        do {
+            keys = state.keys(Table.VERSIONS_BY_STAGE, model + "/",
+                    stage.isEmpty() ? Optional.empty() : Optional.of(stage + "~"), READ_AHEAD);
+            for (String key : keys) {
+                if (stage.isEmpty() || !key.startsWith(stage)) {
+                    VersionDetails highest = state
+                            .get(Table.VERSION_DETAILS, model + key.substring(key.lastIndexOf('/'))).orElseThrow();
+                    found.put(highest.stage(), highest);
+                    stage = VersionDetails.ofStage(model, highest.stage());
+                }
+            }
+        } while (keys.size() == READ_AHEAD);
+        return found.values().stream().filter(version -> stages.isEmpty() || stages.contains(version.stage())).toList();
     }
 
     ModelVersion row(VersionDetails version) {
@@ -105,7 +120,7 @@ final class View {
     }
 
     String name(ModelName model) {
-        return state.get(Table.MODEL_DETAILS, model.value()).map(ModelDetails::called).orElse(model.value());
+        return model.title(state).orElse(model.value());
     }
 
     /** Where a client loads the version from. */
@@ -134,8 +149,10 @@ final class View {
                 .text("description", Optional.of(model.description()).filter(text -> !text.isEmpty()))
                 .list("latest_versions", latest(name, List.of()).stream().map(this::show))
                 .list("tags", state.all(Table.TAGS, name + "/").stream().map(tag -> tag(tag.key(), tag.value())))
-                .list("aliases", aliases(name).flatMap(alias -> target(alias).stream().map(version -> new Message()
-                        .text("alias", alias.name().value()).text("version", Long.toString(version.number())).json())))
+                .list("aliases",
+                        aliases(name).stream().flatMap(alias -> target(alias).stream().map(version -> new Message()
+                                .text("alias", alias.name().value()).text("version", Long.toString(version.number()))
+                                .json())))
                 .json();
     }
 
@@ -147,13 +164,14 @@ final class View {
                 .text("run_link", version.origin().runLink().orElse(""))
                 .text("model_id", version.origin().loggedModel()).text("status", "READY")
                 .list("tags", version.tags().entrySet().stream().map(tag -> tag(tag.getKey(), tag.getValue())))
-                .list("aliases", aliases(version.model()).filter(alias -> alias.version().equals(version.version()))
-                        .map(alias -> Json.string(alias.name().value())))
+                .list("aliases",
+                        aliases(version.model()).stream().filter(alias -> alias.version().equals(version.version()))
+                                .map(alias -> Json.string(alias.name().value())))
                 .json();
     }
 
-    private Stream<Alias> aliases(ModelName model) {
-        return aliases.computeIfAbsent(model, name -> state.all(Table.ALIASES, name + "/")).stream();
+    private List<Alias> aliases(ModelName model) {
+        return aliases.computeIfAbsent(model, name -> state.all(Table.ALIASES, name + "/"));
     }
 
     private static Json tag(String key, String value) {

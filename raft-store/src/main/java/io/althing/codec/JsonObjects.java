@@ -84,15 +84,15 @@ final class JsonObjects {
 
         Object read(JObject object, Reading how, boolean typed) {
             Object[] values = new Object[shape.size()];
-            for (Map.Entry<String, Json> member : object.fields().entrySet()) {
-                Integer index = indexes.get(member.getKey());
+            object.fields().forEach((name, member) -> {
+                Integer index = indexes.get(name);
                 if (index != null) {
-                    values[index] = read(index, member.getValue(), how);
-                } else if (how != Reading.TOLERANT && !(typed && member.getKey().equals(TYPE))) {
-                    throw new Problem(member.getKey(),
+                    values[index] = read(index, member, how);
+                } else if (how != Reading.TOLERANT && !(typed && name.equals(TYPE))) {
+                    throw new Problem(name,
                             "is unknown here; known are " + String.join(", ", indexes.keySet()));
                 }
-            }
+            });
             for (int i = 0; i < values.length; i++) {
                 if (values[i] == null) {
                     values[i] = absent(i, how);

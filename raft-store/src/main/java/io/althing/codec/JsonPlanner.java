@@ -1,5 +1,6 @@
 package io.althing.codec;
 
+import io.althing.audit.json.UtcTimes;
 import io.althing.registry.Blob;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
@@ -157,7 +158,7 @@ final class JsonPlanner {
     private static Instant instant(String text) {
         try {
             if (text.endsWith("Z")) {
-                return Instant.parse(text);
+                return UtcTimes.parse(text);
             }
         } catch (DateTimeException e) {
             throw new IllegalArgumentException(notAnInstant(text), e);

@@ -4,7 +4,6 @@ import java.util.regex.Pattern;
 
 /** The name of a movable pointer to a version of a model. */
 public record AliasName(String value) implements Comparable<AliasName> {
-    private static final Pattern SHAPE = Pattern.compile("[A-Za-z0-9_-][A-Za-z0-9._-]{0,254}");
     private static final Pattern FIRST_SHAPE = Pattern.compile("[A-Za-z][A-Za-z0-9._-]{0,63}");
 
     /** @throws IllegalArgumentException if the text is not an alias: up to 255 letters, digits, dots, dashes or underscores, with no dot in front */
@@ -16,7 +15,7 @@ public record AliasName(String value) implements Comparable<AliasName> {
     }
 
     public static boolean is(String text) {
-        return SHAPE.matcher(text).matches();
+        return NameShape.fits(text, 255, ".");
     }
 
     /** The lowest {@link FeatureLevel} whose builds can read the name. */

@@ -97,9 +97,9 @@ public final class Index {
     /** The models with a tag, unless they are many or the index cannot tell. */
     public static Optional<List<ModelName>> taggedModels(RegistryState state, String key, String value) {
         return Optional.of(value).filter(text -> lists(text) && complete(state))
-                .map(text -> state.range(Table.INDEX, tag("model-tag", key, text), Optional.empty(), FEW_MODELS + 1))
-                .filter(rows -> rows.size() <= FEW_MODELS).map(rows -> rows.stream().map(row -> row.value().key())
-                        .map(tag -> new ModelName(tag.substring(0, tag.indexOf('/')))).toList());
+                .map(text -> state.keys(Table.INDEX, tag("model-tag", key, text), Optional.empty(), FEW_MODELS + 1))
+                .filter(rows -> rows.size() <= FEW_MODELS)
+                .map(rows -> rows.stream().map(entry -> new ModelName(entry.split("/", -1)[3])).toList());
     }
 
     /** Whether there is a model with so few versions that reading them is quicker than a list of all models' versions. */
@@ -146,9 +146,9 @@ public final class Index {
     }
 
     private static Stream<Dated> newestFirst(RegistryState state, String prefix, long from) {
-        return TableScan.rows(state, Table.INDEX, prefix, Optional.of(prefix + backwards(from))).map(row -> new Dated(
-                Long.MAX_VALUE - Long.parseLong(row.key(), prefix.length(), prefix.length() + DIGITS, 10),
-                row.value().key()));
+        return TableScan.keys(state, Table.INDEX, prefix, Optional.of(prefix + backwards(from))).map(key -> new Dated(
+                Long.MAX_VALUE - Long.parseLong(key, prefix.length(), prefix.length() + DIGITS, 10),
+                key.substring(prefix.length() + DIGITS)));
     }
 
     /** Where a row of the {@link #SOURCES} is listed: each of these, followed by the row's key, is the key of an entry. */

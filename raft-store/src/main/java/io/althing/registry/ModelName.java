@@ -1,14 +1,14 @@
 package io.althing.registry;
 
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /** A model's name, unique in the registry. */
 public record ModelName(String value) implements Comparable<ModelName> {
-    private static final Pattern SHAPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,127}");
+    private static final int DIGITS = 12;
 
     /** @throws IllegalArgumentException if the text is not a model name: a letter or digit, then up to 127 letters, digits, dots, dashes or underscores */
     public ModelName {
-        if (!SHAPE.matcher(value).matches()) {
+        if (!is(value)) {
             throw new IllegalArgumentException("'" + value
                     + "' is not a model name: a letter or digit, then up to 127 letters, digits, dots, dashes or underscores");
         }
@@ -16,12 +16,23 @@ public record ModelName(String value) implements Comparable<ModelName> {
 
     /** The name of a model that is called so: the text itself if it is a name, else its usable characters and a part of its digest. */
     public static ModelName of(String title) {
-        if (SHAPE.matcher(title).matches()) {
+        if (is(title)) {
             return new ModelName(title);
         }
         String usable = title.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^[._-]+|-+$", "");
         return new ModelName((usable.isEmpty() ? "model" : usable.substring(0, Math.min(usable.length(), 100))) + "-"
-                + Sha256.of(title).value().substring(0, 12));
+                + Sha256.of(title).value().substring(0, DIGITS));
+    }
+
+    private static boolean is(String text) {
+        return NameShape.fits(text, 128, "._-");
+    }
+
+    /** The model's title. Only a name that {@link #of} can have made has one, so others cost no read. */
+    public Optional<String> title(RegistryState state) {
+        return value.startsWith("-", value.length() - DIGITS - 1)
+                ? state.get(Table.MODEL_DETAILS, value).flatMap(ModelDetails::title)
+                : Optional.empty();
     }
 
     @Override

@@ -16,6 +16,11 @@ public interface RegistryState {
      */
     <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit);
 
+    /** The keys of a {@link #range}. */
+    default List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
+        return range(table, prefix, after, limit).stream().map(Row::key).toList();
+    }
+
     record Row<T>(String key, T value) {}
 
     /** Every row under the prefix; only for tables that stay small. */

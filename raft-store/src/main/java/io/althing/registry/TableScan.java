@@ -2,6 +2,8 @@ package io.althing.registry;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads tables that may be too large for memory. */
@@ -19,13 +21,22 @@ public final class TableScan {
     /** The same with their keys, after a key. Pages begin small, since many readers stop early. */
     public static <T> Stream<RegistryState.Row<T>> rows(RegistryState state, Table<T> table, String prefix,
             Optional<String> after) {
-        record Page<R>(List<RegistryState.Row<R>> rows, int limit) {}
-        return Stream.iterate(new Page<>(state.range(table, prefix, after, FIRST), FIRST), page -> !page.rows.isEmpty(),
-                page -> {
-                    int limit = Math.min(2 * page.limit, MOST);
-                    return new Page<>(page.rows.size() < page.limit
-                            ? List.of()
-                            : state.range(table, prefix, Optional.of(page.rows.getLast().key()), limit), limit);
-                }).flatMap(page -> page.rows.stream());
+        return pages((last, limit) -> state.range(table, prefix, last, limit), RegistryState.Row::key, after);
+    }
+
+    /** The keys alone, which is much quicker. */
+    public static Stream<String> keys(RegistryState state, Table<?> table, String prefix, Optional<String> after) {
+        return pages((last, limit) -> state.keys(table, prefix, last, limit), key -> key, after);
+    }
+
+    private static <T> Stream<T> pages(BiFunction<Optional<String>, Integer, List<T>> read, Function<T, String> key,
+            Optional<String> after) {
+        record Page<R>(List<R> rows, int limit) {}
+        return Stream.iterate(new Page<>(read.apply(after, FIRST), FIRST), page -> !page.rows.isEmpty(), page -> {
+            int limit = Math.min(2 * page.limit, MOST);
+            return new Page<>(page.rows.size() < page.limit
+                    ? List.of()
+                    : read.apply(Optional.of(key.apply(page.rows.getLast())), limit), limit);
+        }).flatMap(page -> page.rows.stream());
     }
 }

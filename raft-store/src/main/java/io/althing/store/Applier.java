@@ -51,6 +51,7 @@ public final class Applier {
     private final ProposalCodec proposals;
     private final StateCodec states;
     private final DecodedRows rows;
+    private final ReadCache reads;
     private final AuditEntryCodec entries;
     private final Evaluator evaluator;
     private final RowCache cache = new RowCache();
@@ -76,6 +77,7 @@ public final class Applier {
         this.proposals = codecs.proposals();
         this.states = codecs.states();
         this.rows = new DecodedRows(states);
+        this.reads = new ReadCache(rows);
         this.entries = codecs.entries();
         this.evaluator = new Evaluator(registry, entries);
         this.mark = applied(store);
@@ -187,6 +189,8 @@ public final class Applier {
             batch.put(KeyLayout.APPLIED, reached.toBytes());
             batch.put(KeyLayout.EDGE, grown.toBytes());
             batch.put(KeyLayout.FORMAT, ByteBuffer.allocate(Integer.BYTES).putInt(FORMAT).array());
+            long last = reached.index();
+            batch.changedTables().forEach(table -> reads.changing(table, last));
             synchronized (writing) {
                 store.write(batch.toWriteSet());
             }
@@ -341,5 +345,10 @@ public final class Applier {
     /** The registry's rows in a view of the store. */
     public RegistryState state(KeyValueView view) {
         return new StoredState(view, rows);
+    }
+
+    /** The same, and quicker for repeated reads, in a snapshot of this applier's store with this {@link #appliedIndex(KeyValueView)}. */
+    public RegistryState state(KeyValue.Snapshot snapshot, long index) {
+        return reads.state(snapshot, index);
     }
 }

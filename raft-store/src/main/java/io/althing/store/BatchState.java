@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state as the commands of a batch see it: what earlier ones changed, over a memory of recently used rows, over what is
@@ -70,6 +71,10 @@ final class BatchState implements RegistryState {
 
     void put(byte[] key, byte[] value) {
         overlay.put(key, value);
+    }
+
+    Stream<String> changedTables() {
+        return pending.keySet().stream().map(RowCache.Slot::table).distinct();
     }
 
     WriteSet toWriteSet() {

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /**
- * Decodes stored rows, and remembers what came of it: a row whose bytes are still the same is not decoded again, whichever view of the store
+ * Decodes stored rows, and remembers those that are read repeatedly: a row whose bytes are still the same is not decoded again, whichever view of the store
  * it is read from. Any thread; the least recently used go first.
  */
 final class DecodedRows {
@@ -18,6 +18,7 @@ final class DecodedRows {
 
     private final StateCodec codec;
     private final LinkedHashMap<RowCache.Slot, Decoded> rows = new LinkedHashMap<>(1024, 0.75f, true);
+    private final Repeats repeats = new Repeats();
     private int bytes;
 
     private record Decoded(byte[] bytes, Object value) {}
@@ -41,7 +42,9 @@ final class DecodedRows {
             return table.type().cast(known.get().value());
         }
         T value = once(table, key, stored);
-        remember(slot, new Decoded(stored, value));
+        if (repeats.again(slot)) {
+            remember(slot, new Decoded(stored, value));
+        }
         return value;
     }
 

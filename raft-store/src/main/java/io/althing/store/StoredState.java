@@ -3,6 +3,8 @@ package io.althing.store;
 import io.althing.codec.StateCodec;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,6 +15,7 @@ final class StoredState implements RegistryState {
 
     private final KeyValueView view;
     private final DecodedRows rows;
+    private long bytesRead;
 
     StoredState(KeyValueView view, DecodedRows rows) {
         this.view = view;
@@ -21,19 +24,47 @@ final class StoredState implements RegistryState {
 
     @Override
     public <T> Optional<T> get(Table<T> table, String key) {
-        return view.get(KeyLayout.row(table, key)).map(bytes -> rows.decoded(table, key, bytes));
+        return view.get(KeyLayout.row(table, key)).map(bytes -> {
+            bytesRead += bytes.length;
+            return rows.decoded(table, key, bytes);
+        });
     }
 
     @Override
     public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
-        byte[] from = after.map(key -> KeyLayout.row(table, key + '\0')).orElseGet(() -> KeyLayout.rows(table, prefix));
-        byte[] end = KeyValue.endOfPrefix(KeyLayout.rows(table, prefix));
-        boolean scan = limit >= SCAN && limit < Integer.MAX_VALUE;
-        return view.range(from, end, limit).stream().map(entry -> {
+        List<Row<T>> found = new ArrayList<>();
+        for (KeyValue.Entry entry : entries(table, prefix, after, limit)) {
             String key = KeyLayout.keyOf(table, entry.key());
-            return new Row<>(key,
-                    scan ? rows.once(table, key, entry.value()) : rows.decoded(table, key, entry.value()));
-        }).toList();
+            bytesRead += key.length() + entry.value().length;
+            found.add(new Row<>(key,
+                    scans(limit) ? rows.once(table, key, entry.value()) : rows.decoded(table, key, entry.value())));
+        }
+        return Collections.unmodifiableList(found);
+    }
+
+    @Override
+    public List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
+        List<String> found = new ArrayList<>();
+        for (KeyValue.Entry entry : entries(table, prefix, after, limit)) {
+            found.add(KeyLayout.keyOf(table, entry.key()));
+            bytesRead += found.getLast().length();
+        }
+        return Collections.unmodifiableList(found);
+    }
+
+    private List<KeyValue.Entry> entries(Table<?> table, String prefix, Optional<String> after, int limit) {
+        byte[] first = KeyLayout.rows(table, prefix);
+        return view.range(after.map(key -> KeyLayout.row(table, key + '\0')).orElse(first), KeyValue.endOfPrefix(first),
+                limit);
+    }
+
+    static boolean scans(int limit) {
+        return limit >= SCAN && limit < Integer.MAX_VALUE;
+    }
+
+    /** The encoded size of all results so far, if one thread has read them. */
+    long bytesRead() {
+        return bytesRead;
     }
 
     /** @throws KeyValueFault.Unreadable if the bytes are no row of the table */

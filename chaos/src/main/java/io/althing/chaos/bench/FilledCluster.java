@@ -1,5 +1,6 @@
 package io.althing.chaos.bench;
 
+import io.althing.audit.entry.RolloutSubjects;
 import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.NodeFiles.Place;
 import io.althing.codec.Codecs;
@@ -28,9 +29,11 @@ import io.althing.registry.TagText;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Registry;
 import io.althing.rocks.RocksKeyValue;
+import io.althing.search.AuditIndex;
 import io.althing.store.Applier;
 import io.althing.store.KeyValue;
 import io.althing.store.LogRecord;
+import io.althing.store.StoredAudit;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -45,11 +48,12 @@ import java.util.function.Consumer;
 
 /**
  * Three nodes that hold a {@link Population}. Its commands are applied once, by a node's own code but without Raft and HTTP. Each run's nodes
- * begin with that state as their snapshot, like restored ones.
+ * begin with that state as their snapshot, like restored ones, and with its audit index.
  */
 final class FilledCluster {
     static final int PORTS = 2 * NodeFiles.REGIONS.size();
     private static final int BATCH = 256;
+    private static final String AUDIT_INDEX = "audit-index";
 
     private final Codecs codecs = Codecs.create();
     private final List<LogRecord> pending = new ArrayList<>();
@@ -84,10 +88,15 @@ final class FilledCluster {
                 .map(seed -> new Member(new NodeId(seed.name()), new Region(seed.region()),
                         HostPort.parse(seed.peer())))
                 .toList();
-        try (var state = RocksKeyValue.open(home.resolve("filled"))) {
+        progress.accept("indexing the audit log");
+        try (var state = RocksKeyValue.open(home.resolve("filled"));
+                var index = RocksKeyValue.open(home.resolve(AUDIT_INDEX))) {
+            Applier filled = new FilledCluster(state, voters.getFirst().node()).applier;
+            new AuditIndex(new StoredAudit(() -> filled), RolloutSubjects.NONE, index, System::nanoTime).catchUp();
             for (Place seed : seeds) {
                 Trees.delete(seed.data());
                 FirstSnapshot.write(seed.data(), state, voters);
+                index.checkpoint(seed.data().resolve(AUDIT_INDEX));
             }
         }
         return new NodeFiles(home, Files.readString(token), NodeFiles.Wire.TLS, seeds);

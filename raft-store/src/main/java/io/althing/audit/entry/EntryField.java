@@ -1,6 +1,7 @@
 package io.althing.audit.entry;
 
 import io.althing.audit.json.Json;
+import io.althing.audit.json.UtcTimes;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.EnumMap;
@@ -109,7 +110,7 @@ public enum EntryField {
 
     private static Optional<Instant> instant(String text) {
         try {
-            return Optional.of(Instant.parse(text));
+            return Optional.of(UtcTimes.parse(text));
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
@@ -133,7 +134,7 @@ public enum EntryField {
             if (object.fields().get("rollbackVote") instanceof Json.JString rollbackVote) {
                 found.accept(rollbackVote.value());
             }
-            object.fields().values().forEach(value -> rollbackVotes(value, found));
+            object.fields().forEach((name, value) -> rollbackVotes(value, found));
         } else if (json instanceof Json.JArray array) {
             array.items().forEach(item -> rollbackVotes(item, found));
         }

@@ -1,9 +1,9 @@
 package io.althing.audit.json;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 
 /** RFC 8259 read strictly, for the values {@link Json} can hold. */
 final class CanonicalJsonParser {
@@ -45,11 +45,13 @@ final class CanonicalJsonParser {
     }
 
     private Json object(int depth) {
-        SortedMap<String, Json> fields = new TreeMap<>();
+        List<Map.Entry<String, Json>> fields = new ArrayList<>();
+        // empty while the names ascend
+        Map<String, Json> unsorted = new HashMap<>();
         expect('{');
         skipSpace();
         if (taken('}')) {
-            return new Json.JObject(fields);
+            return new Json.JObject(new SortedFields(fields));
         }
         do {
             skipSpace();
@@ -57,14 +59,19 @@ final class CanonicalJsonParser {
             String name = string();
             skipSpace();
             expect(':');
-            if (fields.put(name, value(depth)) != null) {
+            if (unsorted.isEmpty() && !fields.isEmpty() && fields.getLast().getKey().compareTo(name) >= 0) {
+                unsorted.putAll(new SortedFields(fields));
+            }
+            if (unsorted.isEmpty()) {
+                fields.add(Map.entry(name, value(depth)));
+            } else if (unsorted.put(name, value(depth)) != null) {
                 at = start;
                 throw wrong("the name \"" + name + "\" occurs twice");
             }
             skipSpace();
         } while (taken(','));
         expect('}');
-        return new Json.JObject(fields);
+        return Json.object(unsorted.isEmpty() ? new SortedFields(fields) : unsorted);
     }
 
     private Json array(int depth) {
@@ -85,9 +92,11 @@ final class CanonicalJsonParser {
     private String string() {
         int start = at;
         expect('"');
-        while (at < text.length() && plain(text.charAt(at))) {
-            at++;
+        int end = at;
+        while (end < text.length() && plain(text.charAt(end))) {
+            end++;
         }
+        at = end;
         if (taken('"')) {
             return text.substring(start + 1, at - 1);
         }
@@ -169,7 +178,7 @@ final class CanonicalJsonParser {
     }
 
     private void skipSpace() {
-        while (at < text.length() && " \t\n\r".indexOf(text.charAt(at)) >= 0) {
+        while (at < text.length() && text.charAt(at) <= ' ' && " \t\n\r".indexOf(text.charAt(at)) >= 0) {
             at++;
         }
     }

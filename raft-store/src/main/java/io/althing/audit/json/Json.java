@@ -1,10 +1,8 @@
 package io.althing.audit.json;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * The JSON that entries are made of: objects, arrays, strings, whole numbers and booleans. There is no null (a field that has nothing
@@ -15,8 +13,7 @@ public sealed interface Json {
     record JObject(SortedMap<String, Json> fields) implements Json {
         /** Copies and sorts the fields. */
         public JObject {
-            SortedMap<String, Json> sorted = new TreeMap<>(fields);
-            fields = Collections.unmodifiableSortedMap(sorted);
+            fields = SortedFields.copyOf(fields);
         }
     }
 
@@ -48,7 +45,7 @@ public sealed interface Json {
 
     /** An object of these fields. */
     static JObject object(Map<String, Json> fields) {
-        return new JObject(new TreeMap<>(fields));
+        return new JObject(SortedFields.copyOf(fields));
     }
 
     /** An array of these items. */

@@ -105,7 +105,8 @@ final class RegistryStateMachine implements ReplicatedStateMachine<Receipt>, Aut
     <T> View<T> view(Function<RegistryState, T> query) {
         Replica now = replica;
         try (KeyValue.Snapshot snapshot = now.values().snapshot()) {
-            return new View<>(query.apply(now.applier().state(snapshot)), Applier.appliedIndex(snapshot));
+            long index = Applier.appliedIndex(snapshot);
+            return new View<>(query.apply(now.applier().state(snapshot, index)), index);
         }
     }
 

@@ -1,0 +1,100 @@
+package io.althing.store;
+
+import io.althing.registry.RegistryState;
+import io.althing.registry.RegistryState.Row;
+import io.althing.registry.Table;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers repeated reads without the store while their table is unchanged. A snapshot from before a table's last change neither uses nor fills
+ * it. Any thread; the least recently used go first.
+ */
+final class ReadCache {
+    /** Encoded; what is decoded takes several times as much. */
+    private static final int MOST_BYTES = 4 << 20;
+    private static final int LONGEST = MOST_BYTES / 16;
+    /** Counted for each result, also for an empty one. */
+    private static final int OVERHEAD = 128;
+
+    private final DecodedRows rows;
+    private final Map<String, Long> changedAt = new ConcurrentHashMap<>();
+    private final LinkedHashMap<Query, Result> results = new LinkedHashMap<>(1024, 0.75f, true);
+    private final Repeats repeats = new Repeats();
+    private long bytes;
+
+    private enum Kind {
+        ROW, ROWS, KEYS
+    }
+
+    private record Query(Kind kind, String table, String key, Optional<String> after, int limit) {}
+
+    private record Result(long changedAt, Object value, long bytes) {}
+
+    ReadCache(DecodedRows rows) {
+        this.rows = rows;
+    }
+
+    /** Must be called before the batch that ends at this log index is written. */
+    void changing(String table, long index) {
+        changedAt.put(table, index);
+    }
+
+    /** @param index the snapshot's applied index */
+    RegistryState state(KeyValue.Snapshot snapshot, long index) {
+        return new RegistryState() {
+            @Override
+            public <T> Optional<T> get(Table<T> table, String key) {
+                return read(new Query(Kind.ROW, table.name(), key, Optional.empty(), 1), snapshot, index,
+                        state -> state.get(table, key));
+            }
+
+            @Override
+            public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
+                return read(new Query(Kind.ROWS, table.name(), prefix, after, limit), snapshot, index,
+                        state -> state.range(table, prefix, after, limit));
+            }
+
+            @Override
+            public List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
+                return read(new Query(Kind.KEYS, table.name(), prefix, after, limit), snapshot, index,
+                        state -> state.keys(table, prefix, after, limit));
+            }
+        };
+    }
+
+    // a query's kind and table fix the type of its result
+    @SuppressWarnings("unchecked")
+    private <R> R read(Query query, KeyValueView view, long index, Function<RegistryState, R> load) {
+        long changed = changedAt.getOrDefault(query.table(), 0L);
+        Result known = changed <= index ? known(query) : null;
+        if (known != null && known.changedAt() == changed) {
+            return (R) known.value();
+        }
+        var stored = new StoredState(view, rows);
+        R value = load.apply(stored);
+        long size = OVERHEAD + query.key().length() + query.after().orElse("").length() + stored.bytesRead();
+        boolean scan = query.kind() == Kind.ROWS && StoredState.scans(query.limit());
+        if (changed <= index && size <= LONGEST && !scan && repeats.again(query)) {
+            remember(query, new Result(changed, value, size));
+        }
+        return value;
+    }
+
+    private synchronized @Nullable Result known(Query query) {
+        return results.get(query);
+    }
+
+    private synchronized void remember(Query query, Result result) {
+        Result before = results.put(query, result);
+        bytes += result.bytes() - (before == null ? 0 : before.bytes());
+        while (bytes > MOST_BYTES) {
+            bytes -= results.pollFirstEntry().getValue().bytes();
+        }
+    }
+}
