@@ -4,25 +4,39 @@ import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import io.althing.raft.ProposalClosure.Outcome;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
  * Finds a point in the log at which a local read is linearizable: by asking the leader, which asks a quorum; if that fails, once more;
  * if that fails too, or while membership changes, by writing a barrier and waiting until it is applied here.
+ *
+ * <p>Reads that arrive while the thread for results is busy share one question, which is asked after all of them have begun.
  */
 final class Reader<R> {
     private static final byte[] NO_CONTEXT = {};
 
+    private static final int QUORUM_TRIES = 2;
+    /** The next question travels while the rest of a larger group is answered. */
+    private static final int BETWEEN_QUESTIONS = 16;
     private static final Duration MOST_BARRIER = Duration.ofSeconds(5);
 
     private final Node node;
     private final Barriers<Outcome.Applied<R>> barriers;
     private final Sources from;
+    private final AtomicInteger unanswered = new AtomicInteger();
+    private final List<Waiting> gathered = new ArrayList<>();
+
+    private record Waiting(CompletableFuture<ReadPoint> answer, long deadlineNanos) {}
 
     /**
      * @param results where answers are completed
@@ -37,31 +51,74 @@ final class Reader<R> {
     }
 
     CompletableFuture<ReadPoint> readPoint(Duration timeout) {
-        CompletableFuture<ReadPoint> answer = new CompletableFuture<>();
-        attempt(answer, from.nanos.getAsLong() + timeout.toNanos(), 2);
-        return answer.thenCompose(this::unlessFenced);
+        var read = new Waiting(new CompletableFuture<>(), from.nanos.getAsLong() + timeout.toNanos());
+        if (unanswered.get() == 0) {
+            attempt(List.of(read), QUORUM_TRIES);
+        } else if (beginsGroup(read)) {
+            try {
+                from.results.execute(this::askForGroup);
+            } catch (RejectedExecutionException e) {
+                stopping(takeGroup(), e);
+            }
+        }
+        return read.answer.thenCompose(this::unlessFenced);
     }
 
-    private void attempt(CompletableFuture<ReadPoint> answer, long deadlineNanos, int quorumTries) {
+    private void askForGroup() {
+        List<Waiting> group = takeGroup();
+        if (!group.isEmpty()) {
+            attempt(group, QUORUM_TRIES);
+        }
+    }
+
+    private synchronized boolean beginsGroup(Waiting read) {
+        gathered.add(read);
+        return gathered.size() == 1;
+    }
+
+    private synchronized List<Waiting> takeGroup() {
+        List<Waiting> group = List.copyOf(gathered);
+        gathered.clear();
+        return group;
+    }
+
+    private void attempt(List<Waiting> reads, int quorumTries) {
         if (quorumTries == 0 || !from.membershipStable.getAsBoolean()) {
-            throughLog(answer, deadlineNanos);
+            reads.forEach(read -> throughLog(read.answer, read.deadlineNanos));
             return;
         }
-        long partMillis = Math.max(1, remaining(deadlineNanos).toMillis() / 4);
+        long leftMillis = reads.stream().mapToLong(read -> remaining(read.deadlineNanos).toMillis()).min()
+                .orElseThrow();
+        unanswered.incrementAndGet();
         try {
-            node.readIndex(NO_CONTEXT, new ReadIndexClosure(partMillis) {
+            node.readIndex(NO_CONTEXT, new ReadIndexClosure(Math.max(1, leftMillis / 4)) {
                 @Override
                 public void run(com.alipay.sofa.jraft.Status status, long index, byte[] context) {
-                    if (status.isOk()) {
-                        from.results.execute(() -> answer.complete(new ReadPoint(index, from.view.term())));
-                    } else {
-                        from.results.execute(() -> attempt(answer, deadlineNanos, quorumTries - 1));
-                    }
+                    from.results.execute(
+                            () -> answered(reads, status.isOk() ? Optional.of(index) : Optional.empty(), quorumTries));
                 }
             });
         } catch (IllegalStateException e) {
-            answer.completeExceptionally(new ProposeFailure.Stopped("the node is stopping: " + e.getMessage()));
+            stopping(reads, e);
         }
+    }
+
+    /** After a failure each read goes on alone, with its own deadline. */
+    private void answered(List<Waiting> reads, Optional<Long> index, int quorumTries) {
+        int done = 0;
+        for (Waiting read : reads) {
+            if (++done % BETWEEN_QUESTIONS == 0) {
+                askForGroup();
+            }
+            index.ifPresentOrElse(at -> read.answer.complete(new ReadPoint(at, from.view.term())),
+                    () -> attempt(List.of(read), quorumTries - 1));
+        }
+        unanswered.decrementAndGet();
+    }
+
+    private static void stopping(List<Waiting> reads, RuntimeException cause) {
+        reads.forEach(read -> read.answer
+                .completeExceptionally(new ProposeFailure.Stopped("the node is stopping: " + cause.getMessage())));
     }
 
     private void throughLog(CompletableFuture<ReadPoint> answer, long deadlineNanos) {
