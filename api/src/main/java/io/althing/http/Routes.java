@@ -314,7 +314,7 @@ public final class Routes {
 
     /** The router tries paths in this order: the API before the console's many pages, and a name before a parameter or the rest of the path. */
     private static String rank(String path) {
-        return path.replaceFirst("^/v1/", " ").replace(':', '\uffff').replace('*', '\uffff');
+        return path.replaceFirst("^/(?=api/2.0/mlflow/)|^/v1/", " ").replace(':', '\uffff').replace('*', '\uffff');
     }
 
     private void run(RoutingContext context, OperationHandler operation, Actor actor, Future<byte[]> body) {

@@ -2,6 +2,9 @@ package io.althing.mlflow;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /**
  * One comparison of a search's filter.
@@ -12,6 +15,7 @@ import java.util.Locale;
  */
 record Clause(boolean tag, String key, String operator, List<String> values) {
     static final String NUMBER = "version_number";
+    private static final Pattern CONTAINS = Pattern.compile("%[^%_\\\\]*%");
 
     boolean on(String attribute) {
         return !tag && key.equals(attribute);
@@ -27,12 +31,17 @@ record Clause(boolean tag, String key, String operator, List<String> values) {
         return operator.equals("LIKE") ? values.getFirst().split("[%_\\\\]", 2)[0] : "";
     }
 
-    boolean matches(String text) {
-        return switch (operator) {
-            case "LIKE" -> like(values.getFirst(), text);
-            case "ILIKE" -> like(values.getFirst().toLowerCase(Locale.ROOT), text.toLowerCase(Locale.ROOT));
-            default -> values.contains(text) == exact();
-        };
+    /** Made once for a search, which may try it on every name. */
+    Predicate<String> onText() {
+        if (!operator.endsWith("LIKE")) {
+            return text -> values.contains(text) == exact();
+        }
+        UnaryOperator<String> folded = operator.equals("LIKE") ? text -> text : text -> text.toLowerCase(Locale.ROOT);
+        String pattern = folded.apply(values.getFirst());
+        String part = pattern.replace("%", "");
+        return CONTAINS.matcher(pattern).matches()
+                ? text -> folded.apply(text).contains(part)
+                : text -> like(pattern, folded.apply(text));
     }
 
     boolean matches(long number) {
@@ -42,11 +51,6 @@ record Clause(boolean tag, String key, String operator, List<String> values) {
 
     /** Goes back only to the last {@code %}; a regular expression may take exponential time. */
     private static boolean like(String pattern, String text) {
-        int end = pattern.length() - 1;
-        if (pattern.startsWith("%") && pattern.indexOf('%', 1) == end && pattern.indexOf('_') < 0
-                && pattern.indexOf('\\') < 0) {
-            return text.contains(pattern.substring(1, end));
-        }
         int at = 0;
         int afterAny = -1;
         int resume = 0;

@@ -96,7 +96,7 @@ record Filter(List<Clause> clauses, boolean prompts) {
 
     boolean allows(String attribute, Supplier<String> value) {
         for (Clause clause : clauses) {
-            if (clause.on(attribute) && !clause.matches(value.get())) {
+            if (clause.on(attribute) && !clause.onText().test(value.get())) {
                 return false;
             }
         }
@@ -106,6 +106,6 @@ record Filter(List<Clause> clauses, boolean prompts) {
     /** No comparison holds for a missing tag. */
     boolean allowsTags(Function<String, Optional<String>> tags) {
         return clauses.stream().filter(Clause::tag)
-                .allMatch(clause -> tags.apply(clause.key()).filter(clause::matches).isPresent());
+                .allMatch(clause -> tags.apply(clause.key()).filter(clause.onText()).isPresent());
     }
 }

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -13,7 +12,7 @@ import java.util.stream.Stream;
 final class Message {
     static final Json EMPTY = Json.object(Map.of());
 
-    private final SortedMap<String, Json> fields = new TreeMap<>();
+    private final Map<String, Json> fields = new TreeMap<>();
 
     static Json of(String name, Json value) {
         return new Message().with(name, value).json();
@@ -43,6 +42,6 @@ final class Message {
     }
 
     Json json() {
-        return new Json.JObject(fields);
+        return Json.object(fields);
     }
 }

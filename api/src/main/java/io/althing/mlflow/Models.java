@@ -98,7 +98,7 @@ final class Models {
     }
 
     static ModelName named(Exchange exchange, View view) {
-        return view.model(exchange.fields().required("name")).model();
+        return view.existing(exchange.fields().required("name"));
     }
 
     private static Future<Json> shown(Exchange exchange, String name, Future<Receipt> change) {

@@ -160,10 +160,18 @@ final class Ranking {
                 .json();
     }
 
+    private static long length(Iterable<Json> all) {
+        long sum = 0;
+        for (Json each : all) {
+            sum += length(each);
+        }
+        return sum;
+    }
+
     private static long length(Json json) {
         return 16 + switch (json) {
-            case Json.JObject object -> object.fields().values().stream().mapToLong(Ranking::length).sum();
-            case Json.JArray array -> array.items().stream().mapToLong(Ranking::length).sum();
+            case Json.JObject object -> length(object.fields().values());
+            case Json.JArray array -> length(array.items());
             case Json.JString text -> text.value().length();
             case Json.JNumber number -> 0;
             case Json.JBool bool -> 0;

@@ -7,13 +7,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A state that reads a row once, although finding, ordering and showing an item each ask for it. One thread. */
 final class RecentRows implements RegistryState {
-    private static final int MOST = 512;
+    private static final int MOST = 1024;
 
     private final RegistryState state;
-    private final Map<Map.Entry<String, String>, Optional<?>> rows = new HashMap<>();
+    private final Map<List<?>, Object> results = new HashMap<>();
 
     RecentRows(RegistryState state) {
         this.state = state;
@@ -21,11 +22,12 @@ final class RecentRows implements RegistryState {
 
     @Override
     public <T> Optional<T> get(Table<T> table, String key) {
-        if (rows.size() == MOST) {
-            rows.clear();
-        }
-        return rows.computeIfAbsent(Map.entry(table.name(), key), first -> state.get(table, key))
-                .map(table.type()::cast);
+        return once(List.of(table, key), () -> state.get(table, key));
+    }
+
+    @Override
+    public <T> List<T> all(Table<T> table, String prefix) {
+        return once(List.of(table, prefix, "all"), () -> state.all(table, prefix));
     }
 
     @Override
@@ -35,6 +37,17 @@ final class RecentRows implements RegistryState {
 
     @Override
     public List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
-        return state.keys(table, prefix, after, limit);
+        return after.isPresent()
+                ? state.keys(table, prefix, after, limit)
+                : once(List.of(table, prefix, limit), () -> state.keys(table, prefix, after, limit));
+    }
+
+    // a query fixes the type of its result
+    @SuppressWarnings("unchecked")
+    private <R> R once(List<?> query, Supplier<R> read) {
+        if (results.size() == MOST) {
+            results.clear();
+        }
+        return (R) results.computeIfAbsent(query, first -> read.get());
     }
 }

@@ -80,7 +80,8 @@ final class Registrations {
                 + call.queries() + Blob.of(call.bytes()).digest());
         return exchange.untilCurrent(() -> exchange.read(view -> plan(exchange, view, request)).compose(plan -> {
             Function<View, Result> result = view -> VersionDetails.requested(view.state(), plan.model(), request)
-                    .map(version -> new Result(version.number(), Versions.show(view, version)))
+                    .map(version -> new Result(version.number(),
+                            Message.of("model_version", view.show(version, List.of()))))
                     .orElseThrow(
                             () -> Refusals.notFound("The version was registered, and deleted or renamed meanwhile."));
             plan.source().original().ifPresent(this::requireHeld);

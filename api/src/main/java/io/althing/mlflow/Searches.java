@@ -9,7 +9,6 @@ import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
-import io.althing.registry.Tag;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
 import io.vertx.core.Future;
@@ -33,12 +32,14 @@ final class Searches {
     private final RegistryState state;
     private final Filter filter;
     private final Ranking ranking;
+    private final Predicate<String> names;
 
     private Searches(View view, Filter filter, Ranking ranking) {
         this.view = view;
         this.state = view.state();
         this.filter = filter;
         this.ranking = ranking;
+        this.names = filter.on(Ranking.NAME).map(Clause::onText).reduce(Predicate::and).orElse(any -> true);
     }
 
     static Future<Answer> models(Exchange exchange) {
@@ -63,12 +64,12 @@ final class Searches {
     private Json findModels() {
         BiConsumer<String, ModelName> offer = (name, model) -> {
             if (!ranking.passed(name)
-                    && filter.allowsTags(key -> state.get(Table.TAGS, Table.key(model, key)).map(Tag::value))) {
+                    && filter.allowsTags(key -> view.tag(model, key))) {
                 ranking.offer(
                         new Ranking.Place(name, 0,
                                 state.get(Table.MODELS, model.value()).orElseThrow().createdAt().toEpochMilli(),
                                 state.get(Table.MODEL_DETAILS, model.value()).orElseThrow().updatedAt().toEpochMilli()),
-                        () -> ofKind(model));
+                        () -> view.tag(model, Prompts.MARK).equals(Optional.of("true")) == filter.prompts());
             }
         };
         filter.listedTags().filter(tag -> filter.only(Ranking.NAME).isEmpty())
@@ -81,7 +82,7 @@ final class Searches {
     }
 
     private Optional<String> matchingName(ModelName model) {
-        return Optional.of(view.name(model)).filter(name -> filter.allows(Ranking.NAME, () -> name));
+        return Optional.of(view.name(model)).filter(names);
     }
 
     private boolean ofKind(ModelName model) {
@@ -90,17 +91,17 @@ final class Searches {
 
     /** The models whose names match, as far as they can contribute to the page. */
     private void eachModel(BiConsumer<String, ModelName> each) {
-        Predicate<String> matches = name -> filter.allows(Ranking.NAME, () -> name);
-        Consumer<String> named = name -> state.get(Table.MODELS_BY_TITLE, name).filter(ref -> matches.test(name))
+
+        Consumer<String> named = name -> state.get(Table.MODELS_BY_TITLE, name).filter(ref -> names.test(name))
                 .ifPresent(ref -> each.accept(name, ref.model()));
-        filter.only(Ranking.NAME).ifPresentOrElse(names -> names.forEach(named), () -> {
+        filter.only(Ranking.NAME).ifPresentOrElse(listed -> listed.forEach(named), () -> {
             String prefix = prefix();
             Optional<String> last = ranking.after().map(Ranking.Place::name)
                     .filter(name -> ranking.byName() && name.startsWith(prefix));
             last.ifPresent(named);
             TableScan.keys(state, Table.MODELS_BY_TITLE, prefix, last)
                     .takeWhile(name -> !(ranking.full() && ranking.byName()))
-                    .filter(matches).forEach(name -> each.accept(name, ModelName.of(name)));
+                    .filter(names).forEach(name -> each.accept(name, ModelName.of(name)));
         });
     }
 
@@ -118,7 +119,7 @@ final class Searches {
     /** Whether the index has named all candidates. */
     private boolean listed() {
         return filter.only(Ranking.NAME)
-                .map(names -> names.stream().flatMap(name -> state.get(Table.MODELS_BY_TITLE, name).stream())
+                .map(given -> given.stream().flatMap(name -> state.get(Table.MODELS_BY_TITLE, name).stream())
                         .allMatch(ref -> listed(Optional.of(ref.model()))))
                 .orElseGet(() -> listed(Optional.empty()));
     }

@@ -16,10 +16,10 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import io.althing.registry.Tag;
 
 /** The registry at one moment, as MLflow's clients see it. Lookups throw the refusal that clients expect. One thread. */
 final class View {
@@ -33,7 +33,6 @@ final class View {
 
     private final RegistryState state;
     private final String origin;
-    private final Map<ModelName, List<Alias>> aliases = new HashMap<>();
 
     /** @param origin the scheme, host and port by which the client reaches this node */
     View(RegistryState state, String origin) {
@@ -58,7 +57,12 @@ final class View {
     }
 
     ModelDetails model(String name) {
-        return find(name).orElseThrow(() -> Refusals.notFound("Registered Model with name=" + name + " not found"));
+        return state.get(Table.MODEL_DETAILS, existing(name).value()).orElseThrow();
+    }
+
+    ModelName existing(String name) {
+        return state.get(Table.MODELS, ModelName.of(name).value()).map(Model::name)
+                .orElseThrow(() -> Refusals.notFound("Registered Model with name=" + name + " not found"));
     }
 
     /** The version that the fields {@code name} and {@code version} give. */
@@ -75,7 +79,7 @@ final class View {
 
     VersionDetails aliased(String name, String alias) {
         if (alias.equalsIgnoreCase("latest")) {
-            return newest(model(name).model())
+            return newest(existing(name))
                     .orElseThrow(() -> Refusals.notFound("Latest version not found for model " + name + "."));
         }
         for (Alias each : aliases(ModelName.of(name))) {
@@ -83,12 +87,23 @@ final class View {
                 return target(each).orElseThrow();
             }
         }
-        model(name);
+        existing(name);
         throw Refusals.invalid("Registered model alias " + Names.alias(alias) + " not found.");
     }
 
     private Optional<VersionDetails> target(Alias alias) {
         return state.get(Table.VERSION_DETAILS, Table.key(alias.model(), alias.version()));
+    }
+
+    /** {@link #latest} has read these keys already. */
+    private Optional<Long> number(Alias alias) {
+        String end = "/" + alias.version();
+        for (String key : state.keys(Table.VERSIONS_BY_STAGE, alias.model() + "/", Optional.empty(), READ_AHEAD)) {
+            if (key.endsWith(end)) {
+                return Optional.of(VersionDetails.numberIn(key));
+            }
+        }
+        return target(alias).map(VersionDetails::number);
     }
 
     Optional<VersionDetails> newest(ModelName model) {
@@ -150,13 +165,19 @@ final class View {
                 .list("latest_versions", latest(name, List.of()).stream().map(this::show))
                 .list("tags", state.all(Table.TAGS, name + "/").stream().map(tag -> tag(tag.key(), tag.value())))
                 .list("aliases",
-                        aliases(name).stream().flatMap(alias -> target(alias).stream().map(version -> new Message()
-                                .text("alias", alias.name().value()).text("version", Long.toString(version.number()))
-                                .json())))
+                        aliases(name).stream()
+                                .flatMap(alias -> number(alias).stream()
+                                        .map(number -> new Message().text("alias", alias.name().value())
+                                                .text("version", number.toString()).json())))
                 .json();
     }
 
     Json show(VersionDetails version) {
+        return show(version, aliases(version.model()));
+    }
+
+    /** @param ofModel may lack the aliases of other versions */
+    Json show(VersionDetails version, List<Alias> ofModel) {
         return new Message().text("name", name(version.model())).text("version", Long.toString(version.number()))
                 .times(version.createdAt(), version.updatedAt()).text("user_id", version.registeredBy())
                 .text("current_stage", Names.of(version.stage())).text("description", row(version).description())
@@ -165,13 +186,23 @@ final class View {
                 .text("model_id", version.origin().loggedModel()).text("status", "READY")
                 .list("tags", version.tags().entrySet().stream().map(tag -> tag(tag.getKey(), tag.getValue())))
                 .list("aliases",
-                        aliases(version.model()).stream().filter(alias -> alias.version().equals(version.version()))
+                        ofModel.stream().filter(alias -> alias.version().equals(version.version()))
                                 .map(alias -> Json.string(alias.name().value())))
                 .json();
     }
 
     private List<Alias> aliases(ModelName model) {
-        return aliases.computeIfAbsent(model, name -> state.all(Table.ALIASES, name + "/"));
+        return state.all(Table.ALIASES, model + "/");
+    }
+
+    /** It reads all tags, which showing the model needs anyway. */
+    Optional<String> tag(ModelName model, String key) {
+        for (Tag tag : state.all(Table.TAGS, model + "/")) {
+            if (tag.key().equals(key)) {
+                return Optional.of(tag.value());
+            }
+        }
+        return Optional.empty();
     }
 
     private static Json tag(String key, String value) {

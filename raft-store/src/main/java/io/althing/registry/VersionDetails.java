@@ -47,6 +47,10 @@ public record VersionDetails(ModelName model, VersionId version, long number, De
         return ofStage(model, stage) + Table.key(Table.ordinal(Long.MAX_VALUE - number), version);
     }
 
+    public static long numberIn(String stageKey) {
+        return Long.MAX_VALUE - Long.parseLong(stageKey.split("/", -1)[2]);
+    }
+
     /** The prefix of a model's versions of one stage. */
     public static String ofStage(ModelName model, DeclaredStage stage) {
         return Table.key(model, stage.name()) + "/";

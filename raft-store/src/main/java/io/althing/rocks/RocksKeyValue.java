@@ -14,6 +14,7 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -155,6 +156,17 @@ public final class RocksKeyValue implements KeyValue {
             Files.deleteIfExists(emptyDir);
             try (Checkpoint checkpoint = Checkpoint.create(db)) {
                 checkpoint.createCheckpoint(emptyDir.toString());
+            }
+            return true;
+        });
+    }
+
+    /** Rewrites all files into one level, which takes minutes for a large state. */
+    public void compact() {
+        using(() -> {
+            try (var all = new CompactRangeOptions()
+                    .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized)) {
+                db.compactRange(db.getDefaultColumnFamily(), null, null, all);
             }
             return true;
         });

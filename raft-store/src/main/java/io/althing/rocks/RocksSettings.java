@@ -1,6 +1,5 @@
 package io.althing.rocks;
 
-import org.rocksdb.IndexType;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
@@ -13,8 +12,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * RocksDB's options for one replica's state. Memory is bounded to about 64 MiB: 16 MiB block cache (index and filter blocks
- * included) and at most three memtables of 16 MiB; so three nodes fit on one small host. Compaction begins at eight files of level 0:
+ * RocksDB's options for one replica's state. It holds a block cache of 16 MiB, at most three memtables of 16 MiB, and the index and
+ * the filter of each open file. Those stay outside the cache, since a large state would read them again for most keys. Compaction begins at eight files of level 0:
  * at four it cost a third more processor time for each write.
  *
  * <p>The write-ahead log is replayed with <em>tolerate corrupted tail records</em>: an incomplete last record (the process died in the
@@ -24,7 +23,7 @@ import org.rocksdb.WALRecoveryMode;
 final class RocksSettings implements AutoCloseable {
     private static final long MIB = 1 << 20;
 
-    private final Cache cache = new LRUCache(16 * MIB, 2, false, 0.5);
+    private final Cache cache = new LRUCache(16 * MIB, 2);
     private final Filter bloom = new BloomFilter(10);
     private final Options options = new Options();
 
@@ -33,14 +32,7 @@ final class RocksSettings implements AutoCloseable {
         safety();
         bounds();
         options.setTableFormatConfig(new BlockBasedTableConfig().setBlockCache(cache)
-                .setCacheIndexAndFilterBlocks(true)
-                .setPinL0FilterAndIndexBlocksInCache(true)
                 .setFilterPolicy(bloom)
-                // a large file's whole filter has a megabyte, and would be read again for most keys
-                .setIndexType(IndexType.kTwoLevelIndexSearch)
-                .setPartitionFilters(true)
-                .setPinTopLevelIndexAndFilter(true)
-                .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 // from 6 on the footer has a checksum too
                 .setFormatVersion(6));
     }

@@ -30,6 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,6 +63,8 @@ public final class Applier {
     /** The store has one writer at a time: applying, or now and then {@link #release}. */
     private final Object writing = new Object();
     private volatile long cold;
+    /** The last index of the newest batch whose writing has begun. */
+    private volatile long begun;
     private volatile AppliedMark mark;
     private volatile CompactRange edge;
     private volatile int level;
@@ -189,8 +192,8 @@ public final class Applier {
             batch.put(KeyLayout.APPLIED, reached.toBytes());
             batch.put(KeyLayout.EDGE, grown.toBytes());
             batch.put(KeyLayout.FORMAT, ByteBuffer.allocate(Integer.BYTES).putInt(FORMAT).array());
-            long last = reached.index();
-            batch.changedTables().forEach(table -> reads.changing(table, last));
+            begun = reached.index();
+            batch.changedTables().forEach(table -> reads.changing(table, begun));
             synchronized (writing) {
                 store.write(batch.toWriteSet());
             }
@@ -347,8 +350,15 @@ public final class Applier {
         return new StoredState(view, rows);
     }
 
-    /** The same, and quicker for repeated reads, in a snapshot of this applier's store with this {@link #appliedIndex(KeyValueView)}. */
-    public RegistryState state(KeyValue.Snapshot snapshot, long index) {
-        return reads.state(snapshot, index);
+    /** What a query found, and the last log index whose changes it could see. */
+    public record View<T>(T value, long index) {}
+
+    /** Runs the query on the rows as they are now, whatever is applied meanwhile. */
+    public <T> View<T> view(Function<RegistryState, T> query) {
+        long before = appliedIndex();
+        try (KeyValue.Snapshot snapshot = store.snapshot()) {
+            long index = begun <= before ? before : appliedIndex(snapshot);
+            return new View<>(query.apply(reads.state(snapshot, index)), index);
+        }
     }
 }

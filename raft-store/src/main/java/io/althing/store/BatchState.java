@@ -15,11 +15,14 @@ import java.util.stream.Stream;
  * stored. One thread.
  */
 final class BatchState implements RegistryState {
+    private static final int MOST_READ = 256;
+
     private final Overlay overlay;
     private final StoredState stored;
     private final StateCodec codec;
     private final RowCache cache;
     private final Map<RowCache.Slot, RowCache.Row> pending = new HashMap<>();
+    private final Map<RowCache.Slot, RowCache.Row> read = new HashMap<>();
 
     BatchState(KeyValueView base, StateCodec codec, DecodedRows rows, RowCache cache) {
         this.overlay = new Overlay(base);
@@ -34,12 +37,16 @@ final class BatchState implements RegistryState {
     }
 
     private <T> RowCache.Row row(Table<T> table, String key) {
-        RowCache.Row changed = pending.get(RowCache.Slot.of(table, key));
+        RowCache.Slot slot = RowCache.Slot.of(table, key);
+        RowCache.Row changed = pending.get(slot);
         if (changed != null) {
             return changed;
         }
-        return cache.get(table, key, () -> overlay.get(KeyLayout.row(table, key)),
-                bytes -> StoredState.decoded(codec, table, key, bytes));
+        if (read.size() == MOST_READ) {
+            read.clear();
+        }
+        return read.computeIfAbsent(slot, first -> cache.get(table, key, () -> overlay.get(KeyLayout.row(table, key)),
+                bytes -> StoredState.decoded(codec, table, key, bytes)));
     }
 
     /** A row's bytes as the next command would find them; empty if there is no row. */

@@ -1,6 +1,6 @@
 package io.althing.store;
 
-/** Admits to a cache only what was asked for a short while ago, so that scattered reads push nothing out. Any thread; a race costs a miss. */
+/** Admits to a cache only what was asked for twice a short while ago, so that scattered reads push nothing out. Any thread; a race costs a miss. */
 final class Repeats {
     private static final int BITS = 13;
 
@@ -9,8 +9,9 @@ final class Repeats {
     boolean again(Object key) {
         int hash = key.hashCode();
         int slot = (hash * 0x9e3779b9) >>> (Integer.SIZE - BITS);
-        boolean seen = recent[slot] == hash;
-        recent[slot] = hash;
-        return seen;
+        // a slot holds the hash after one request, and its complement after more
+        boolean twice = recent[slot] == ~hash;
+        recent[slot] = twice || recent[slot] == hash ? ~hash : hash;
+        return twice;
     }
 }

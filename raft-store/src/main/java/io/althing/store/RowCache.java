@@ -8,9 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recently used rows, decoded and as stored, present or known to be absent. The memory of requests stays out, each of its rows being
- * written once and read, if ever, much later; but the head of its queue, which every request looks at, is kept. One thread; the
- * least recently used go first.
+ * Rows that several batches have read lately, decoded and as stored, present or known to be absent. One thread; the least recently used go first.
  */
 final class RowCache {
     /** Encoded; what is decoded takes several times as much. */
@@ -19,6 +17,7 @@ final class RowCache {
     private static final int KEY_BYTES = 64;
 
     private final LinkedHashMap<Slot, Row> rows = new LinkedHashMap<>(1024, 0.75f, true);
+    private final Repeats repeats = new Repeats();
     private long bytes;
 
     /** A row's place. */
@@ -60,27 +59,24 @@ final class RowCache {
         }
         Optional<byte[]> loaded = load.get();
         Row row = new Row(loaded.map(decode), loaded);
-        loaded(slot, row);
+        if (repeats.again(slot)) {
+            keep(slot, row);
+        }
         return row;
     }
 
-    /** The row as it was loaded. */
-    private void loaded(Slot slot, Row row) {
-        if (!slot.table().equals(Table.REQUESTS.name())) {
-            bytes += row.size();
-            dropped(rows.put(slot, row));
-            while (bytes > MOST_BYTES) {
-                dropped(rows.pollFirstEntry().getValue());
-            }
+    private void keep(Slot slot, Row row) {
+        bytes += row.size();
+        dropped(rows.put(slot, row));
+        while (bytes > MOST_BYTES) {
+            dropped(rows.pollFirstEntry().getValue());
         }
     }
 
     /** The row as it was changed. */
     void put(Slot slot, Row row) {
-        if (slot.table().equals(Table.REQUEST_QUEUE.name()) || slot.table().equals(Table.INDEX.name())) {
-            dropped(rows.remove(slot));
-        } else {
-            loaded(slot, row);
+        if (rows.containsKey(slot)) {
+            keep(slot, row);
         }
     }
 

@@ -18,11 +18,12 @@ class DecodedRowsTest {
 
     private Blob blob(String key, Blob row) {
         rows.decoded(Table.BLOBS, key, CODEC.encode(Table.BLOBS, row));
+        rows.decoded(Table.BLOBS, key, CODEC.encode(Table.BLOBS, row));
         return rows.decoded(Table.BLOBS, key, CODEC.encode(Table.BLOBS, row));
     }
 
     @Test
-    void bytes_that_were_read_twice_are_not_decoded_again_and_others_are() {
+    void bytes_that_were_read_often_are_not_decoded_again_and_others_are() {
         Blob first = blob("a", Blob.of(new byte[]{1}));
 
         assertThat(blob("a", Blob.of(new byte[]{1}))).isSameAs(first);
@@ -33,6 +34,7 @@ class DecodedRowsTest {
     @Test
     void rows_of_two_tables_under_one_key_stay_apart() {
         byte[] clock = CODEC.encode(Table.CLOCK, Clock.start());
+        rows.decoded(Table.CLOCK, Table.ONLY, clock);
         rows.decoded(Table.CLOCK, Table.ONLY, clock);
         rows.decoded(Table.CLOCK, Table.ONLY, clock);
 

@@ -14,10 +14,12 @@ class RowCacheTest {
     private final List<String> loaded = new ArrayList<>();
 
     private void read(String key, int length) {
-        cache.get(Table.BLOBS, key, () -> {
-            loaded.add(key);
-            return Optional.of(new byte[length]);
-        }, Blob::of);
+        for (int time = 0; time < 3; time++) {
+            cache.get(Table.BLOBS, key, () -> {
+                loaded.add(key);
+                return Optional.of(new byte[length]);
+            }, Blob::of);
+        }
     }
 
     @Test
@@ -30,12 +32,14 @@ class RowCacheTest {
         read("row-99", 100_000);
         read("row-0", 100_000);
 
-        assertThat(loaded).containsExactly("row-0");
+        assertThat(loaded).containsOnly("row-0");
     }
 
     @Test
     void a_row_that_changes_often_does_not_push_out_the_others() {
         read("quiet", 10);
+        read("busy", 10);
+        loaded.clear();
         for (int i = 0; i < 100; i++) {
             byte[] stored = new byte[100_000];
             cache.put(RowCache.Slot.of(Table.BLOBS, "busy"),
@@ -44,6 +48,6 @@ class RowCacheTest {
 
         read("quiet", 10);
 
-        assertThat(loaded).containsExactly("quiet");
+        assertThat(loaded).isEmpty();
     }
 }

@@ -104,4 +104,8 @@ final class Twins {
     RegistryState state() {
         return new StoredState(values, ROWS);
     }
+
+    Applier one() {
+        return one;
+    }
 }

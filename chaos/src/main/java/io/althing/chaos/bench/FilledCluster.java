@@ -81,6 +81,8 @@ final class FilledCluster {
             try (var state = RocksKeyValue.open(home.resolve("filled"))) {
                 new FilledCluster(state, new NodeId(seeds.getFirst().name()))
                         .fill(GenesisFiles.read(home.resolve("genesis.json")), population, progress);
+                progress.accept("compacting");
+                state.compact();
             }
             Files.writeString(token, fresh.adminToken());
         }

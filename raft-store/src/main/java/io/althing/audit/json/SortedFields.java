@@ -28,7 +28,9 @@ final class SortedFields extends AbstractMap<String, Json> implements SortedMap<
         }
         List<Map.Entry<String, Json>> fields = new ArrayList<>(map.size());
         map.forEach((name, value) -> fields.add(Map.entry(name, value)));
-        fields.sort(Map.Entry.comparingByKey());
+        if (!(map instanceof SortedMap<String, Json> sorted) || sorted.comparator() != null) {
+            fields.sort(Map.Entry.comparingByKey());
+        }
         return new SortedFields(fields);
     }
 

@@ -150,7 +150,7 @@ public final class JraftStore implements RegistryStore {
     }
 
     private <T> Read<T> read(Function<RegistryState, T> query, long term, Duration age) {
-        RegistryStateMachine.View<T> view = machine.view(query);
+        Applier.View<T> view = machine.applier().view(query);
         if (node.fenced()) {
             throw new StoreFailure(StoreFailure.Reason.STOPPED,
                     "this node stopped itself after a fault; ask another region");

@@ -3,7 +3,6 @@ package io.althing.raft.registry;
 import io.althing.codec.Codecs;
 import io.althing.raft.ReplicatedStateMachine;
 import io.althing.raft.formation.Member;
-import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.rules.Registry;
 import io.althing.rocks.RocksKeyValue;
@@ -28,7 +27,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,18 +94,6 @@ final class RegistryStateMachine implements ReplicatedStateMachine<Receipt>, Aut
 
     Applier applier() {
         return replica.applier();
-    }
-
-    /** What a query found, and the last log index whose changes it could see. */
-    record View<T>(T value, long index) {}
-
-    /** Runs the query on one consistent view. */
-    <T> View<T> view(Function<RegistryState, T> query) {
-        Replica now = replica;
-        try (KeyValue.Snapshot snapshot = now.values().snapshot()) {
-            long index = Applier.appliedIndex(snapshot);
-            return new View<>(query.apply(now.applier().state(snapshot, index)), index);
-        }
     }
 
     @Override
