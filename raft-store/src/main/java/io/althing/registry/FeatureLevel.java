@@ -146,7 +146,10 @@ public final class FeatureLevel {
     /** From this level on, a version may need components and feature sets, or be a micro-version. Models have segments, and nodes record what they do. */
     public static final int LINEAGE = 23;
 
-    private static final int OF_BUILD = Math.max(LINEAGE, CommandRules.newest(Command.class));
+    /** From this level on, a freeze can be lifted for a segment while its main model stays frozen. */
+    public static final int SEGMENT_FREEZES = 24;
+
+    private static final int OF_BUILD = Math.max(SEGMENT_FREEZES, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

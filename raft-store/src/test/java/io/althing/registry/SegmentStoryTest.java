@@ -65,13 +65,18 @@ class SegmentStoryTest {
     }
 
     @Test
-    void a_freeze_of_the_main_model_holds_a_segment() {
-        town.does(OPERATOR,
-                new FreezeRollouts(new FreezeId(town.ulid()), Town.NOON, List.of(AP), List.of("digits"), "a sale"));
+    void a_freeze_of_the_main_model_holds_a_segment_until_it_is_lifted_for_that() {
+        var freeze = new FreezeId(town.ulid());
+        town.does(OPERATOR, new FreezeRollouts(freeze, Town.NOON, List.of(AP), List.of("digits"), "a sale"));
         RolloutId id = pro.rollout(V2);
         assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
-                .contains("is frozen").endsWith("--models digits");
+                .contains("is frozen").endsWith("--models digits.pro");
         town.advance(id, US);
+
+        town.does(OPERATOR, new UnfreezeRollouts(freeze, List.of("digits.pro"), ""));
+        assertThat(town.waits(id, AP)).isNotEqualTo("frozen");
+        town.does(OPERATOR, new Command.AbortRollout(id, "enough"));
+        assertThat(town.waits(town.rollout(V2, AP), AP)).isEqualTo("frozen");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Freeze;
 import io.althing.registry.FreezeId;
 import io.althing.registry.FreezeRollouts;
@@ -98,9 +99,17 @@ final class Freezes {
                 .anyMatch(other -> other.endsWith("*") ? name.startsWith(stem(other)) : name.equals(other));
     }
 
+    private static boolean frozenWithMain(DecisionContext context, Freeze freeze, String name) {
+        return context.follows(FeatureLevel.SEGMENT_FREEZES)
+                && context.state().all(Table.SEGMENTS, "").stream().anyMatch(
+                        segment -> among(segment.servedBy().value(), List.of(name))
+                                && among(segment.model().value(), freeze.models())
+                                && !among(segment.model().value(), freeze.except()));
+    }
+
     private static Outcome lift(DecisionContext context, Freeze freeze, UnfreezeRollouts command) {
         Optional<String> outside = command.models().stream().filter(name -> among(name, freeze.except())
-                || !(freeze.models().isEmpty() || among(name, freeze.models())
+                || !(freeze.models().isEmpty() || among(name, freeze.models()) || frozenWithMain(context, freeze, name)
                         || freeze.models().stream().anyMatch(frozen -> among(frozen, List.of(name)))))
                 .findFirst();
         List<String> except = sorted(Stream.concat(freeze.except().stream(), command.models().stream()).toList());
@@ -152,10 +161,13 @@ final class Freezes {
                 : Optional.empty();
     }
 
-    /** A segment is also frozen with its main model. */
+    /** The models for which the freeze must be lifted. A segment is also frozen with its main model. */
     private static List<String> covered(RegistryState state, Freeze freeze, Rollout rollout, RegionRollout part) {
-        return Stream.of(Segment.mainModel(state, rollout.model()), rollout.model()).distinct()
+        List<String> frozen = Stream.of(Segment.mainModel(state, rollout.model()), rollout.model()).distinct()
                 .filter(model -> freeze.covers(model, part.region())).map(ModelName::value).toList();
+        return frozen.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.SEGMENT_FREEZES
+                ? frozen
+                : Stream.of(rollout.model().value()).filter(own -> !among(own, freeze.except())).toList();
     }
 
     static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
