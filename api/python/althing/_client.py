@@ -86,7 +86,7 @@ class Client:
         elif format.lower() == "onnx":
             warnings.warn("without examples, nothing checks that the export answers as the trained model", stacklevel=2)
         body = _given(
-            version=str(version),
+            version=_name(version),
             description=description,
             artifacts=[each.artifact() for each in sorted(files, key=lambda each: each.name)],
             ioSchema=schema,
@@ -130,7 +130,7 @@ class Client:
                 version, trouble = self.version(version.model, version.version), ""
             except Unavailable:
                 trouble = ", when a region last answered"
-            except Refused as error:
+            except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
         return version
 
@@ -142,7 +142,7 @@ class Client:
         self, model: str, version: str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
     ) -> Rollout:
         """Requests a rollout, by default to every region. Any `reason` overrides a version's quarantine."""
-        body = _given(model=model, version=str(version), regions=_regions(regions), reason=reason)
+        body = _given(model=model, version=_name(version), regions=_regions(regions), reason=reason)
         return rollout_of(self._api.post("/v1/rollouts", body, key))
 
     def rollout(self, rollout: Rollout | str) -> Rollout:
@@ -220,10 +220,14 @@ def _given(**fields: Any) -> Json:
     return {name: value for name, value in fields.items() if value is not None}
 
 
-def _segment(name: str) -> str:
-    if not str(name).strip("."):
+def _name(name: str) -> str:
+    if name is None or not str(name).strip("."):
         raise InvalidInput(f"'{name}' is no name; give that of a model, version or rollout")
-    return quote(str(name), safe="")
+    return str(name)
+
+
+def _segment(name: str) -> str:
+    return quote(_name(name), safe="")
 
 
 def _regions(regions: Iterable[str] | None) -> list[str] | None:
@@ -245,7 +249,7 @@ def _lineage(lineage: Mapping[str, Any]) -> Json:
 
 def _tell(progress: Callable[[str], object] | None, lines: list[str], told: list[str]) -> list[str]:
     """Returns what to pass as `told` the next time. A wait that only counts down is no news."""
-    gists = [re.sub(r"\(.*", lambda why: re.sub(r"\d+", "", why.group()), line) for line in lines]
+    gists = [re.sub(r"\(.*", lambda why: re.sub(r"(\d{4}-\S+Z)|\d+", r"\1", why.group()), line) for line in lines]
     for line, gist in zip(lines, gists):
         if progress and gist not in told:
             progress(line)

@@ -33,9 +33,19 @@ class Cluster:
         if not self.apis:
             raise InvalidInput(f"{self.file} names no regions; give a cluster's endpoints.json")
         self._token = token if token is not None else os.environ.get("ALTHING_TOKEN", "").strip() or None
+        self._last_token: str | None = None
 
     def token(self) -> str:
         """Files are read at each call, since a token may be replaced while a rollout is watched."""
+        try:
+            self._last_token = self._present_token()
+        except InvalidInput:
+            # the file is empty or missing while it is replaced
+            if self._last_token is None:
+                raise
+        return self._last_token
+
+    def _present_token(self) -> str:
         if self._token is not None:
             return _checked(self._token)
         if self._token_file is not None:

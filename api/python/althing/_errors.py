@@ -72,8 +72,9 @@ class RolloutFailed(AlthingError):
 
 
 def refusal(problem: Mapping[str, Any]) -> Refused:
-    """The error for a problem document, chosen by its type and never by its words."""
+    """The error for a problem document, chosen by its type and rule, and never by its words."""
     kinds = {"already-exists": AlreadyExists, "not-found": NotFound, "not-now": NotNow}
-    kind = NotPermitted if problem["status"] in (401, 403) else kinds.get(problem["type"].rpartition("/")[2], Refused)
+    name = "not-found" if problem.get("rule") == "unknown-name" else problem["type"].rpartition("/")[2]
+    kind = NotPermitted if problem["status"] in (401, 403) else kinds.get(name, Refused)
     remedy = ". Give a valid token as Client(token=...) or in ALTHING_TOKEN" if problem["status"] == 401 else ""
     return kind(f"{problem['detail']}{remedy}", problem)

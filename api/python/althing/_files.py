@@ -124,6 +124,8 @@ def of_examples(examples: Mapping[str, Any], schema: Json) -> File:
 
 
 def _by_name(side: str, given: Any, schema: Json) -> dict[str, Any]:
+    if not all(isinstance(each, Mapping) and "name" in each for each in schema.get(side, [])):
+        raise InvalidInput(f"each of the schema's {side} needs a name, a datatype and a shape")
     names = [each["name"] for each in schema.get(side, [])]
     named = given if isinstance(given, Mapping) else dict.fromkeys(names[:1], given)
     if not named or not set(named) <= set(names):

@@ -40,14 +40,18 @@ def version_of(raw: Json) -> Version:
 
 @dataclass(frozen=True)
 class RegionPart:
-    """A rollout in one region. `percent` is the step's weight; in a mirror step, that of the copied requests."""
+    """A rollout in one region. `percent` is the step's weight; in a mirror step, that of the copied requests.
+
+    With `bandit`, it is only the most that a bandit may give the version.
+    """
 
     phase: str
     percent: float
     why: str
+    bandit: bool = False
 
     def __str__(self) -> str:
-        weight = f" at {self.percent:g} %" if self.phase in ("canary", "monitoring") else ""
+        weight = f" at {'up to ' * self.bandit}{self.percent:g} %" if self.phase in ("canary", "monitoring") else ""
         return self.phase + weight + (f" ({self.why})" if self.why else "")
 
 
@@ -72,17 +76,18 @@ class Rollout:
 
 def rollout_of(raw: Json) -> Rollout:
     head = raw.get("rollout", raw)
-    regions = {part["region"]: _part(part, raw["waits"].get(part["region"], {})) for part in raw.get("parts", [])}
+    regions = {part["region"]: _part(part, raw) for part in raw.get("parts", [])}
     return Rollout(head["id"], head["model"], head["version"], head["state"], head["why"], regions, raw)
 
 
-def _part(part: Json, wait: Json) -> RegionPart:
+def _part(part: Json, whole: Json) -> RegionPart:
+    wait = whole["waits"].get(part["region"], {})
     why = wait.get("detail", "")
     if part["phase"] == "rolled-back":
         why = part["why"]
     elif part["phase"] == "promoted" and wait.get("rule") not in ("unconfirmed", "open-rollback-vote"):
         why = ""
-    return RegionPart(part["phase"], part["weightBasisPoints"] / 100, why)
+    return RegionPart(part["phase"], part["weightBasisPoints"] / 100, why, part["region"] in whole.get("bandits", []))
 
 
 @dataclass(frozen=True)

@@ -46,12 +46,13 @@ def _converted(value: Any) -> Any:
 
 def texts(values: Mapping[str, Any]) -> dict[str, str]:
     """Metrics and parameters, which the registry keeps as texts."""
-    return {str(name): _text(value) for name, value in values.items()}
+    # a Series' own items() turns float32 into Python's floats
+    return {str(name): _text(value) for name, value in dict(values).items()}
 
 
 def _text(value: Any) -> str:
     # as a Python float, NumPy's float32 0.95 would be 0.949999988079071
-    single = getattr(value, "shape", None) == () and getattr(value, "dtype", None) == "float32"
+    single = getattr(value, "shape", None) == () and getattr(value, "dtype", None) in ("float32", "float16")
     text = str(value if single else plain(sorted(value, key=str) if isinstance(value, (set, frozenset)) else value))
     # a memory address would make each run's request another one
     return text if isinstance(value, str) else re.sub(r" at 0x[0-9a-fA-F]+", "", text)

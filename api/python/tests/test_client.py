@@ -81,6 +81,19 @@ class ClientTest(unittest.TestCase):
         (self.folder / "endpoints.json").write_text(json.dumps({"regions": regions, "authorities": str(authorities)}))
         return althing.Client(self.folder, token=TOKENS["operator"], patience=patience)
 
+    def test_a_token_file_may_be_empty_while_it_is_replaced(self):
+        self.client_of(US["api"])
+        (self.folder / "tokens.json").write_text(json.dumps(TOKENS))
+        client = althing.Client(self.folder)
+        client.create_model(self.model)
+        (self.folder / "tokens.json").write_text("")
+        self.assertRaises(althing.NotFound, client.version, self.model, "v1")
+
+    def test_an_unknown_name_in_a_request_is_not_found(self):
+        self.client.create_model(self.model)
+        with self.assertRaises(althing.NotFound):
+            self.client.register(self.model, "v2", CLASSIFIER, examples=EXAMPLES, lineage={"parent": "v1"})
+
     def proxy(self):
         server = HTTPServer(("127.0.0.1", 0), LosesAnswers)
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()

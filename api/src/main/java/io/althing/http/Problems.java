@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
 import java.util.Collection;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The one place where refusals and failures become problem documents. */
 public final class Problems {
@@ -29,8 +30,7 @@ public final class Problems {
                     ? anonymous()
                     : Problem.of("not-permitted", 403, r.detail());
             case Rejection.BadSignature r -> Problem.of("bad-signature", 403, r.detail()).with("field", "signature");
-            case Rejection.InvalidField r -> invalidField(r.field(),
-                    (r.value().isBlank() ? "no value was given: " : "'" + r.value() + "' is refused: ") + r.detail());
+            case Rejection.InvalidField r -> invalid(r);
             case Rejection.NotNow r -> Problem.of("not-now", 409, r.detail()).with("rule", r.rule());
             case Rejection.RequestIdReused r -> Problem.of("request-id-reused", 422, r.detail())
                     .with("field", "Idempotency-Key");
@@ -165,5 +165,14 @@ public final class Problems {
         } catch (IllegalArgumentException e) {
             throw invalidField(field, String.valueOf(e.getMessage())).asException();
         }
+    }
+
+    /** The registry's refusals are stored, so only their words tell that a name is unknown. */
+    private static Problem invalid(Rejection.InvalidField refusal) {
+        Problem problem = invalidField(refusal.field(),
+                (refusal.value().isBlank() ? "no value was given: " : "'" + refusal.value() + "' is refused: ")
+                        + refusal.detail());
+        return Stream.of("no such ", "there is no model '", "there is no region '")
+                .anyMatch(refusal.detail()::startsWith) ? problem.with("rule", "unknown-name") : problem;
     }
 }

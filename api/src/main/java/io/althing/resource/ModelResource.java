@@ -17,7 +17,6 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.rules.Dependencies;
 import io.althing.store.Receipt;
 import io.vertx.core.Future;
 import java.util.List;
@@ -57,11 +56,7 @@ final class ModelResource implements Resource {
     private Future<Answer> serving(Call call) {
         String prefix = call.path("model", ModelName::new) + "/";
         return Pages.completed(call, Table.TARGETS, prefix,
-                state -> target -> Map.entry(target, Dependencies.unmet(state, target)),
-                (wire, found) -> found.getValue().isEmpty()
-                        ? target(wire, found.getKey())
-                        : Wire.with(target(wire, found.getKey()), "unmet",
-                                Json.array(found.getValue().stream().map(Json::string).toList())));
+                state -> target -> TargetStatus.of(state, target), (wire, found) -> found.json(wire));
     }
 
     /** A target with whether its region has confirmed it. */

@@ -40,7 +40,7 @@ final class RegionResource implements Resource {
         this.api = api;
     }
 
-    private record Whole(RegionRecord region, List<ServingTarget> serving, List<Genesis.Member> members,
+    private record Whole(RegionRecord region, List<TargetStatus> serving, List<Genesis.Member> members,
             Optional<String> advice, List<Conflict> behind, RegionAgents agents) {}
 
     @Override
@@ -134,7 +134,8 @@ final class RegionResource implements Resource {
     }
 
     private static Whole whole(RegistryState state, RegionRecord region) {
-        List<ServingTarget> serving = ServingTarget.in(state, region.region());
+        List<TargetStatus> serving = ServingTarget.in(state, region.region()).stream()
+                .map(target -> TargetStatus.of(state, target)).toList();
         List<Genesis.Member> members = state.all(Table.MEMBERS, "").stream()
                 .filter(member -> member.region().equals(region.region())).toList();
         return new Whole(region, serving, members, Regions.advice(state, region),
@@ -145,7 +146,7 @@ final class RegionResource implements Resource {
     private Json show(Wire wire, Whole whole) {
         StoreStatus status = api.store().status();
         List<Json> nodes = whole.members().stream().map(member -> node(member, status)).toList();
-        Json serving = Json.array(whole.serving().stream().map(target -> ModelResource.target(wire, target)).toList());
+        Json serving = Json.array(whole.serving().stream().map(target -> target.json(wire)).toList());
         var all = Wire.with(
                 Wire.with(Wire.with(Wire.with(wire.json(whole.region()), "agents", wire.json(whole.agents())),
                         "serving", serving), "nodes", Json.array(nodes)),

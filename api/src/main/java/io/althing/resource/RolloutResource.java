@@ -16,6 +16,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.StepGates;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -32,7 +33,8 @@ final class RolloutResource implements Resource {
     /** What a caller says who resumes a rollout. */
     record Resumption(RolloutId rollout, String reason, boolean withoutEvidence) {}
 
-    private record Whole(Rollout rollout, List<RegionRollout> parts, Map<Region, StepGates.Wait> waits) {}
+    private record Whole(Rollout rollout, List<RegionRollout> parts, Map<Region, StepGates.Wait> waits,
+            List<Region> bandits) {}
 
     @Override
     public void bind(Routes routes) {
@@ -118,13 +120,18 @@ final class RolloutResource implements Resource {
         Map<Region, StepGates.Wait> waits = new TreeMap<>();
         parts.forEach(part -> StepGates.told(state, rollout.id(), part.region(), now)
                 .ifPresent(wait -> waits.put(part.region(), wait)));
-        return new Whole(rollout, parts, waits);
+        return new Whole(rollout, parts, waits, rollout.scope().stream()
+                .filter(region -> ModelPolicies.bandit(state, rollout.id(), region).isPresent()).toList());
     }
 
     private static Json show(Wire wire, Whole whole) {
         Map<String, Json> waits = new TreeMap<>();
         whole.waits().forEach((region, wait) -> waits.put(region.value(), wire.json(wait)));
-        return Json.object(Map.of("rollout", wire.json(whole.rollout()), "parts",
+        Json shown = Json.object(Map.of("rollout", wire.json(whole.rollout()), "parts",
                 Json.array(whole.parts().stream().map(wire::json).toList()), "waits", Json.object(waits)));
+        return whole.bandits().isEmpty()
+                ? shown
+                : Wire.with(shown, "bandits",
+                        Json.array(whole.bandits().stream().map(region -> Json.string(region.value())).toList()));
     }
 }

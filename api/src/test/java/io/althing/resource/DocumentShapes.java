@@ -53,7 +53,7 @@ final class DocumentShapes {
         requests(records, all);
         JsonObject confirmed = records.object(ServingTarget.class, NONE, NONE);
         with(confirmed, "confirmed", new JsonObject().put("type", "boolean"));
-        confirmed.getJsonObject("properties").put("unmet",
+        confirmed.getJsonObject("properties").put("bandit", new JsonObject().put("type", "boolean")).put("unmet",
                 new JsonObject().put("type", "array").put("items", new JsonObject().put("type", "string")));
         all.put("ServingTargetStatus", confirmed);
         JsonObject region = records.object(RegionRecord.class, NONE, NONE);

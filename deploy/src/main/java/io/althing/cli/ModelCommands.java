@@ -171,7 +171,11 @@ final class ModelCommands {
         int exit = cluster.print(stopped,
                 (json, out) -> out.println(model + " is no longer served in " + Views.join(json.path("regions"))
                         + "; audit entry " + Views.text(json, "auditIndex")));
-        new RollbackNews(client, model.value()).printLateToStop(asked, cluster.toPerson());
+        var news = new RollbackNews(client, model.value());
+        stopped.path("segments")
+                .forEach(segment -> cluster.toPerson().println("the segment " + segment.asText() + " is stopped too"));
+        news.printLateToStop(asked, cluster.toPerson());
+        news.printLateSegments(stopped, cluster.toPerson());
         return exit;
     }
 }

@@ -28,8 +28,15 @@ final class RollbackNews {
 
     private final ApiClient client;
     private final String model;
+    private final long start;
 
+    /** Make it once the change is answered: the regions' time to confirm begins here. */
     RollbackNews(ApiClient client, String model) {
+        this(client, model, System.nanoTime());
+    }
+
+    private RollbackNews(ApiClient client, String model, long start) {
+        this.start = start;
         this.client = client;
         this.model = model;
     }
@@ -50,6 +57,21 @@ final class RollbackNews {
     void printLate(JsonNode back, PrintWriter out) throws InterruptedException {
         printLate((model + " " + back.path("version").asText()).strip(), among(back.path("regions")), out);
         printAliases(back.path("version"), out);
+        printLateSegments(back, out);
+    }
+
+    /** Names the regions that do not confirm for a segment that followed a rollback or a stop. */
+    void printLateSegments(JsonNode answer, PrintWriter out) throws InterruptedException {
+        for (JsonNode segment : answer.path("segments")) {
+            String name = segment.asText();
+            String check = ". To check: althing model show " + name;
+            new RollbackNews(client, name, start).awaited(any -> true).ifPresentOrElse(
+                    targets -> late(targets, any -> true).forEach(target -> out.println(target.path("region").asText()
+                            + " has not confirmed it yet for the segment " + name
+                            + ", whose users may still get the same version" + check)),
+                    () -> out.println("the confirmations for the segment " + name + " could not be read" + check));
+        }
+        out.flush();
     }
 
     /** Like {@link #printLate} after an abort, also for regions outside the rollout that have yet to leave its version. */
@@ -141,7 +163,10 @@ final class RollbackNews {
         JsonNode canary = target.path("canary");
         int live = canary.path("mirrored").asBoolean() ? 0 : canary.path("weightBasisPoints").asInt();
         return target.path("stable").asText("nothing")
-                + (live == 0 ? "" : " and " + canary.path("version").asText() + " at " + BasisPoints.percent(live));
+                + (live == 0
+                        ? ""
+                        : " and " + canary.path("version").asText() + " at " + Views.upTo(target)
+                                + BasisPoints.percent(live));
     }
 
     private String stop(JsonNode region) {
@@ -154,7 +179,6 @@ final class RollbackNews {
 
     /** The targets as last read, once the regions have confirmed theirs or the time is over; empty if no node told them. */
     private Optional<List<JsonNode>> awaited(Predicate<JsonNode> regions) throws InterruptedException {
-        long start = System.nanoTime();
         Optional<List<JsonNode>> known = Optional.empty();
         while (true) {
             Optional<ApiResponse> answer = read("/v1/models/" + model + "/serving");

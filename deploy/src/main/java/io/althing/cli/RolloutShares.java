@@ -39,7 +39,9 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
         if (lingers(part)) {
             return part.path("gradual").asBoolean() ? "leaving, not confirmed" : weight + ", not confirmed";
         }
-        return copied(part) ? "copies of " + weight : weight;
+        return copied(part)
+                ? "copies of " + weight
+                : (Views.text(part, "phase").equals("canary") ? Views.upTo(target(part)) : "") + weight;
     }
 
     /** Whether the region's target has the version as the stable one, or as the canary of the rollout with that id. */

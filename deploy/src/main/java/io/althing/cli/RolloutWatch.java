@@ -102,7 +102,7 @@ final class RolloutWatch {
                         cluster.progress("the monitoring goes on; to wait for its end: althing rollout watch " + rollout
                                 + " --until-monitored");
                     }
-                    return ended.get() == ExitCode.OK ? stillServed(client, now.json()) : ended.get();
+                    return ended.get() == ExitCode.OK ? stillServed(client, now.json()) : failed();
                 }
                 requireReader();
                 unconfirmed.forEach(region -> requirePresent(client, region));
@@ -130,6 +130,14 @@ final class RolloutWatch {
         } else {
             cluster.print(now, (json, out) -> Views.rollout(json, served, out));
         }
+    }
+
+    /** People have read the reason by now, and programs expect an error with each such code. */
+    private int failed() {
+        if (cluster.json()) {
+            throw new UserError(ExitCode.REFUSED, "the rollout has failed: althing rollout postmortem " + rollout);
+        }
+        return ExitCode.REFUSED;
     }
 
     private void requireReader() {
@@ -358,7 +366,8 @@ final class RolloutWatch {
     private static List<String> unconfirmed(JsonNode whole) {
         return Views.text(whole.path("rollout"), "state").equals("monitoring")
                 ? whole.path("waits").properties().stream()
-                        .filter(wait -> Set.of("unconfirmed", "failing").contains(Views.text(wait.getValue(), "rule")))
+                        .filter(wait -> Set.of("unconfirmed", "failing", "open-rollback-vote")
+                                .contains(Views.text(wait.getValue(), "rule")))
                         .map(Map.Entry::getKey).toList()
                 : List.of();
     }

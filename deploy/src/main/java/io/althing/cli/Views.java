@@ -46,7 +46,7 @@ final class Views {
         TextTable table = new TextTable("REGION", "STABLE", "CANARY", "WEIGHT", "CONFIRMED");
         whole.path("serving").forEach(s -> table.row(text(s, "region"), orDash(text(s, "stable")),
                 orDash(text(s.path("canary"), "version")),
-                share(s.path("canary")), actual(s)));
+                share(s), actual(s)));
         table.print(out, "no region serves it");
         whole.path("serving").forEach(s -> s.path("unmet").forEach(lack -> out.println("warning: " + lack.asText())));
         CatalogViews.versions(JsonNodes.object().set("items", whole.path("versions")), CatalogViews.NO_VERSIONS, out);
@@ -139,7 +139,7 @@ final class Views {
             }
             r.path("serving").forEach(s -> table.row(text(r, "region"), text(s, "model"), orDash(text(s, "stable")),
                     orDash(text(s.path("canary"), "version")),
-                    share(s.path("canary")), actual(s)));
+                    share(s), actual(s)));
         });
         table.print(out, "no regions");
         json.findValuesAsText("advice").forEach(out::println);
@@ -176,8 +176,14 @@ final class Views {
         return BigDecimal.valueOf(basisPoints, 2).stripTrailingZeros().toPlainString() + " %";
     }
 
-    private static String share(JsonNode canary) {
-        return (canary.path("mirrored").asBoolean() ? "copies of " : "")
+    /** What goes before the weight of the target's canary. */
+    static String upTo(JsonNode target) {
+        return target.path("bandit").asBoolean() ? "up to " : "";
+    }
+
+    private static String share(JsonNode target) {
+        JsonNode canary = target.path("canary");
+        return upTo(target) + (canary.path("mirrored").asBoolean() ? "copies of " : "")
                 + percent(canary.path("weightBasisPoints").asInt());
     }
 

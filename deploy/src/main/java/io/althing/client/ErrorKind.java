@@ -25,8 +25,10 @@ public enum ErrorKind {
             case "already-exists" -> ALREADY_EXISTS;
             case "not-found" -> NOT_FOUND;
             case "not-now", "overloaded", "disk-full" -> NOT_NOW;
-            // the API calls an unknown name in a request's body invalid
-            default -> UNKNOWN_NAME.matcher(problem.detail()).find() ? NOT_FOUND : REFUSED;
+            // the API calls an unknown name in a request's body invalid; nodes of earlier builds give no rule
+            default -> problem.rule().equals("unknown-name") || UNKNOWN_NAME.matcher(problem.detail()).find()
+                    ? NOT_FOUND
+                    : REFUSED;
         };
     }
 

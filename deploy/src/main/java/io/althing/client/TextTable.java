@@ -20,6 +20,9 @@ public final class TextTable {
     private static final Pattern PIECE = Pattern
             .compile("\\S*`[^`]*`\\S*|\\(?althing .*?(?:[,;.](?= )|$)|\\S+(?: %(?!\\w)\\S*)?");
 
+    private static final Pattern WIDE = Pattern.compile(
+            "[\\p{IsIdeographic}\\p{IsEmoji_Presentation}\\x{3000}-\\x{33ff}\\x{ac00}-\\x{d7a3}\\x{ff01}-\\x{ff60}]");
+
     private final List<List<String>> rows = new ArrayList<>();
 
     /** @param header the columns' names */
@@ -52,7 +55,19 @@ public final class TextTable {
     }
 
     private int width(int column) {
-        return rows.stream().mapToInt(row -> cell(row, column).length()).max().orElse(0);
+        return rows.stream().mapToInt(row -> cells(cell(row, column))).max().orElse(0);
+    }
+
+    /** How many columns of a terminal the text takes. */
+    private static int cells(String text) {
+        return text.codePoints().map(code -> code < 0x300 ? 1 : cells(code)).sum();
+    }
+
+    private static int cells(int code) {
+        if (Character.getType(code) == Character.NON_SPACING_MARK || Character.getType(code) == Character.FORMAT) {
+            return 0;
+        }
+        return WIDE.matcher(Character.toString(code)).matches() ? 2 : 1;
     }
 
     private static String cell(List<String> row, int column) {
@@ -74,7 +89,7 @@ public final class TextTable {
         var line = new StringBuilder();
         for (int column : columns) {
             String cell = cell(row, column);
-            line.append(cell).append(" ".repeat(widths[column] - cell.length())).append(GAP);
+            line.append(cell).append(" ".repeat(widths[column] - cells(cell))).append(GAP);
         }
         return line.toString().stripTrailing();
     }
@@ -89,7 +104,7 @@ public final class TextTable {
                 continue;
             }
             String named = GAP + (name.isEmpty() ? "" : name + ": ") + cell;
-            if (!lines.isEmpty() && lines.getLast().length() + named.length() <= room) {
+            if (!lines.isEmpty() && cells(lines.getLast() + named) <= room) {
                 lines.add(lines.removeLast() + named);
             } else {
                 lines.addAll(wrapped(named, room));
@@ -102,7 +117,7 @@ public final class TextTable {
     private static List<String> wrapped(String text, int room) {
         List<String> lines = new ArrayList<>();
         for (String piece : PIECE.matcher(text).results().map(MatchResult::group).toList()) {
-            if (!lines.isEmpty() && lines.getLast().length() + 1 + piece.length() <= room) {
+            if (!lines.isEmpty() && cells(lines.getLast() + " " + piece) <= room) {
                 lines.add(lines.removeLast() + " " + piece);
             } else {
                 lines.add(GAP.repeat(lines.isEmpty() ? 1 : 2) + piece);

@@ -52,4 +52,11 @@ class TextTableTest {
 
         assertThat(piped.toString()).hasLineCount(3).isEqualTo(at(200));
     }
+
+    @Test
+    void a_wide_character_takes_two_columns() {
+        var text = new StringWriter();
+        new TextTable("WHY", "BY").row("障害です", "ken").print(new PrintWriter(text), "");
+        assertThat(text.toString().lines()).containsExactly("WHY       BY", "障害です  ken");
+    }
 }

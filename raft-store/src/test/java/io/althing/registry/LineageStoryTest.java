@@ -12,6 +12,7 @@ import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.rules.Dependencies;
+import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.Retention;
 import java.util.List;
 import java.util.Optional;
@@ -96,6 +97,12 @@ public class LineageStoryTest {
         assertThat(town.waits(id, AP)).isEqualTo("dependency");
         town.does(OPERATOR, new CatalogCommand.ServeFeatures(CLICKS, List.of()));
         assertThat(town.waits(id, AP)).isEqualTo("nothing");
+
+        town.advance(id, AP);
+        assertThat(RegionView.of(town.state(), AP, 0).rollouts().getFirst().lacking()).isEmpty();
+        town.does(OPERATOR, new CatalogCommand.WithdrawFeatures(CLICKS, List.of(), "lost"));
+        assertThat(RegionView.of(town.state(), AP, 0).rollouts().getFirst().lacking()).get().asString()
+                .contains("clicks:12");
     }
 
     @Test

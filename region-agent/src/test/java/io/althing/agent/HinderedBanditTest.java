@@ -3,9 +3,18 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
+import io.althing.registry.Dependency;
+import io.althing.registry.Lineage;
+import io.althing.registry.Origin;
+import io.althing.registry.VersionId;
 import io.althing.serving.route.ActualWeights;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +55,30 @@ class HinderedBanditTest extends UsersStory {
         assertThat(world.weight(AP)).isBetween(500, 5_000);
 
         world.sleeps(Duration.ofSeconds(52));
+        world.until("more traffic", () -> world.weight(AP) > 5_000);
+    }
+
+    @Test
+    void the_new_version_gets_no_more_traffic_while_its_feature_set_is_withdrawn() {
+        policy("bandit: {metric: accuracy, duration: 5m}", "interval: 1s, maxDuration: 10m", ACCURACY);
+        var clicks = new Dependency("clicks:12");
+        var plain = World.version(World.DIGITS, new VersionId("v9"));
+        var lineage = new Lineage(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.empty(), new TreeMap<>(), Optional.empty(), Optional.of(List.of(clicks)), Optional.empty(),
+                Optional.empty());
+        world.does(World.ADMIN, new CatalogCommand.AddVersion(World.DIGITS, Optional.of(plain.version()), "",
+                plain.artifacts(), plain.ioSchema(), lineage, new TreeMap<>(), Origin.NONE, List.of()));
+        List.of(AP, World.EU).forEach(region -> world.does(World.node(region),
+                new Command.ConfirmArtifacts(World.DIGITS, plain.version(), region)));
+        world.does(World.ADMIN, new CatalogCommand.ServeFeatures(clicks, List.of()));
+        world.rollout(plain.version(), AP);
+        world.until("the first share", () -> world.weight(AP) > 0);
+
+        world.does(World.ADMIN, new CatalogCommand.WithdrawFeatures(clicks, List.of(), "lost"));
+        world.passes(12_000);
+        assertThat(world.weight(AP)).isBetween(500, 5_000);
+
+        world.does(World.ADMIN, new CatalogCommand.ServeFeatures(clicks, List.of()));
         world.until("more traffic", () -> world.weight(AP) > 5_000);
     }
 }

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** What a version needs in a region: its feature sets, its components and its base. They hold up rollouts, and never a rollback. */
 public final class Dependencies {
-    private static final String RULE = "dependency";
+    public static final String RULE = "dependency";
 
     private Dependencies() {}
 

@@ -8,6 +8,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Segment;
 import io.althing.registry.Table;
 import io.althing.registry.Tag;
@@ -128,5 +129,13 @@ public final class ModelPolicies {
             best = has ? Math.max(best, TAGGED) : best;
         }
         return best;
+    }
+
+    /** The region's present step in the rollout, if a bandit chooses the share in it. */
+    public static Optional<RegionPolicy.Step> bandit(RegistryState state, RolloutId rollout, Region region) {
+        return RolloutSteps.place(state, rollout, region)
+                .filter(place -> place.part().phase() == RegionRollout.Phase.CANARY)
+                .map(place -> place.policy().steps().get(place.part().step()))
+                .filter(RegionPolicy.Step.Explore.class::isInstance);
     }
 }

@@ -48,11 +48,12 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
         return new AgentPlan(actions, situation.faults());
     }
 
-    /** The rollouts that may not go on in the region now, whatever their analyses find: paused, voted on, frozen, or outside its windows. */
+    /** The rollouts that may not go on in the region now, whatever their analyses find: paused, voted on, frozen, without a dependency, or outside its windows. */
     public static Set<RolloutId> held(RegionView view, Instant at) {
         return view.rollouts().stream()
-                .filter(part -> halted(view, part.rollout()) || part.frozen().isPresent() || (!part.part().mayPass(at)
-                        && Windows.closed(part.policy().gates().windows(), at).isPresent()))
+                .filter(part -> halted(view, part.rollout()) || part.frozen().isPresent() || part.lacking().isPresent()
+                        || (!part.part().mayPass(at)
+                                && Windows.closed(part.policy().gates().windows(), at).isPresent()))
                 .map(part -> part.rollout().id()).collect(Collectors.toSet());
     }
 
@@ -109,7 +110,7 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
             return AgentPlan.halted(view, rollout);
         }
 
-        /** Whether it is halted, frozen, or outside this region's windows. */
+        /** See {@link AgentPlan#held}. */
         boolean held(Rollout rollout) {
             return AgentPlan.held(view, now.wall()).contains(rollout.id());
         }
