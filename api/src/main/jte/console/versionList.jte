@@ -2,7 +2,7 @@
 @param VersionList page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Versions</h1>
-<form class="search halves" role="search" action="/console/versions">
+<form autocomplete="off" class="search halves" role="search" action="/console/versions">
 @template.console.field(label = "Model, whole name", name = "model", search = page.search())
 @template.console.field(label = "Version", name = "name", search = page.search())
 @template.console.choice(label = "Stage", name = "stage", choices = page.stages(), search = page.search())
@@ -29,7 +29,7 @@
 <tr><td><a href="/console/models/${version.model().value()}/versions/${version.version().value()}">${version.model().value()} ${version.version().value()}</a><div class="note">${version.description()}</div>
 @template.console.pairs(all = entry.tags(), asked = page.search().text("tag"))</td>
 <td>@template.console.stages(stages = entry.stages())</td>
-<td data-label="${version.metrics().isEmpty() ? null : "Metrics"}">@template.console.pairs(all = version.metrics(), asked = page.search().text("metric") + " " + page.search().text("sort"))</td>
+<td data-label="${version.metrics().isEmpty() ? null : "Metrics"}">@template.console.pairs(all = version.metrics(), asked = page.search().text("metric") + "," + page.search().text("sort"))</td>
 <td data-label="${version.lineage().parameters().isEmpty() ? null : "Parameters"}">@template.console.pairs(all = version.lineage().parameters(), asked = page.search().text("parameter"))</td>
 <td class="note">@template.console.time(at = version.createdAt())</td></tr>
 @endfor

@@ -15,8 +15,9 @@
 <tr class="${page.description().differs() ? "differs" : null}"><th scope="row">Description@if(page.description().differs()) <small>differs</small>@endif</th>@for(var column : columns)<td>${column.version().description().isEmpty() ? "–" : column.version().description()}</td>@endfor</tr>
 <tr><th scope="row">Registered</th>@for(var column : columns)<td>@template.console.time(at = column.version().createdAt())
 @if(column.by().isPresent())<div>by ${column.by().get()}</div>@endif
-@if(column.formerly().isPresent())<div>as ${column.formerly().get().model().value()} ${column.formerly().get().version().value()}</div>@endif
-<div class="links">@if(column.registered().isPresent())<a href="/console/audit/${column.registered().get().auditIndex()}">entry ${column.registered().get().auditIndex()}</a> @endif<a href="/console/audit?model=${model}&amp;version=${column.name()}">all its entries</a></div></td>@endfor</tr>
+@if(!column.formerly().isEmpty())<div>as ${column.formerly().getLast().model().value()} ${column.formerly().getLast().version().value()}</div>@endif
+<div class="links">@if(column.registered().isPresent())<a href="/console/audit/${column.registered().get().auditIndex()}">entry ${column.registered().get().auditIndex()}</a> @endif<a href="/console/audit?model=${model}&amp;version=${column.name()}">${column.formerly().isEmpty() ? "all its entries" : "entries under this name"}</a>
+@for(var name : column.formerly()) <a href="/console/audit?model=${name.model().value()}&amp;version=${name.version().value()}">entries as ${name.model().value()} ${name.version().value()}</a>@endfor</div></td>@endfor</tr>
 <tr><th scope="row">Stage</th>@for(var column : columns)<td>@template.console.stages(stages = column.entry().stages())
 @if(column.settable().isPresent())
 !{var stage = column.settable().get().toString();}
@@ -25,12 +26,13 @@
 @endif</td>@endfor</tr>
 <tr><th scope="row">State</th>@for(var column : columns)<td>@template.console.readiness(version = column.version())
 @if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region yet" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif
-@template.console.versionButtons(page = page.parent(), version = column.version())</td>@endfor</tr>
-<tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${column.formerly().isPresent() ? "none under this name" : column.registered().isPresent() ? "none" : "–"}@endif
+@template.console.versionButtons(page = page.parent(), version = column.version())
+@if(!page.layout().registers())<div class="note">Rollouts and rollbacks need the role operator for ${model}.</div>@endif</td>@endfor</tr>
+<tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${!column.formerly().isEmpty() ? "none under this name" : column.registered().isPresent() ? "none" : "–"}@endif
 @for(var rollout : column.rollouts())<div class="attempt"><a href="/console/rollouts/${rollout.id().value()}">${Words.of(rollout.state())}</a>
 <div class="note">${rollout.why()}</div><div class="note">requested by ${rollout.requestedBy()}, @template.console.time(at = rollout.requestedAt())</div></div>@endfor
 @if(column.rollouts().size() == VersionsPage.ROLLOUTS)<a href="/console/rollouts?model=${model}&amp;q=${column.name()}">Search all</a>@endif
-@if(column.formerly().isPresent())<div class="links"><a href="/console/rollouts?q=${column.formerly().get().model().value()}+${column.formerly().get().version().value()}">Search under its first name</a></div>@endif</td>@endfor</tr></tbody>
+@for(var name : column.formerly())<div class="links"><a href="/console/rollouts?q=${name.model().value()}+${name.version().value()}">Search as ${name.model().value()} ${name.version().value()}</a></div>@endfor</td>@endfor</tr></tbody>
 @template.console.relatives(title = "Made of", columns = columns.stream().map(column -> column.madeOf()).toList(), none = "No lineage was registered.", compared = true)
 @template.console.relatives(title = "Made from it", columns = columns.stream().map(column -> column.madeFrom()).toList(), none = "No other version.", compared = false)
 @for(var group : page.groups())

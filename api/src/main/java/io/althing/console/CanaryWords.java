@@ -3,10 +3,8 @@ package io.althing.console;
 import io.althing.page.Words;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionPolicy;
-import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Table;
 import io.althing.registry.rules.ModelPolicies;
 import java.util.Optional;
 
@@ -27,11 +25,8 @@ final class CanaryWords {
 
     /** Empty unless a bandit chooses the share of the target's canary now. */
     static Optional<String> range(RegistryState state, ServingTarget target) {
-        return target.canary().flatMap(canary -> state.get(Table.ROLLOUTS, canary.rollout().value()))
-                .flatMap(rollout -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), target.region()))
-                        .filter(part -> part.phase() == RegionRollout.Phase.CANARY)
-                        .map(part -> ModelPolicies.of(state, rollout, part).steps().get(part.step())))
-                .filter(RegionPolicy.Step.Explore.class::isInstance).map(CanaryWords::of);
+        return target.canary().flatMap(canary -> ModelPolicies.bandit(state, canary.rollout(), target.region()))
+                .map(CanaryWords::of);
     }
 
     static String of(RegionPolicy.Step step) {

@@ -80,8 +80,8 @@ public final class ConsoleResource implements Resource {
         this.history = new History(api.store(), search, api.clock());
         this.subjects = new StateSubjects(api.store());
         this.agents = agents;
-        this.pages = new PageServer(api, agents);
         this.log = new LogWalk(search);
+        this.pages = new PageServer(api, agents, new Renames(log));
         this.policies = new PolicyPages(api.store(), log);
         this.requests = new LatestRequests(log, api.store());
         this.rates = new LateRates(history);

@@ -6,6 +6,7 @@ import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
+import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
 import io.althing.registry.Outcome;
@@ -27,9 +28,10 @@ import java.util.SortedMap;
  * @param refusal what the registry would answer this reader now; empty if it would accept
  * @param aliases those that follow a rename and go with a deletion
  * @param versions how many go with the model; 0 unless that is to be deleted
+ * @param details change with those
  */
 public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<VersionEntry> version,
-        Optional<String> refusal, List<String> aliases, long versions) {
+        Optional<String> refusal, List<String> aliases, long versions, Optional<ModelDetails> details) {
     private static final Registry DRY_RUN = new Registry((key, statement, signature) -> false);
     /** Stands in for the new name, which is not typed yet. */
     private static final String UNUSED = "unused-5f0c9b1e7a2d4c68";
@@ -87,7 +89,10 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
                             state.all(Table.ALIASES, name + "/").stream()
                                     .filter(alias -> wanted.version().map(alias.version()::equals).orElse(true))
                                     .map(alias -> alias.name().value()).toList(),
-                            counted ? TableScan.of(state, Table.VERSIONS_BY_STAGE, name + "/").count() : 0);
+                            counted ? TableScan.keys(state, Table.VERSIONS, name + "/", Optional.empty()).count() : 0,
+                            counted
+                                    ? state.get(Table.MODEL_DETAILS, name.value())
+                                    : Optional.empty());
                 });
     }
 
@@ -121,5 +126,11 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
 
     public long revision() {
         return version.map(VersionEntry::revision).orElse(model.revision());
+    }
+
+    /** Differs once a deletion would take anything else. */
+    public String loss() {
+        return versions + " " + details.map(known -> known.lastNumber() + " " + known.updatedAt()).orElse("") + " "
+                + aliases;
     }
 }

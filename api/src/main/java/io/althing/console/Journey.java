@@ -94,6 +94,10 @@ public record Journey(Rollout rollout, List<Part> parts) {
 
     /** A region stays promoted in the rollout whatever it serves; this tells where the two differ. */
     private static String promoted(RegistryState state, Rollout rollout, RegionRollout part) {
+        if (state.get(Table.MODELS, rollout.model().value()).filter(model -> RolloutList.belongs(rollout, model))
+                .isEmpty()) {
+            return "the model was renamed or deleted since";
+        }
         VersionId version = rollout.version();
         return state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).map(target -> {
             if (!target.names(version)) {

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
-public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, Segments segments,
+public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, ModelEntry entry, Segments segments,
         List<VersionEntry> versions, boolean more,
         List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
@@ -66,7 +66,8 @@ public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, Segm
 
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
         return ModelEntry.find(state, name)
-                .map(model -> new ModelPage(layout.about(name), Recall.of(state, name, layout), model,
+                .map(model -> new ModelPage(layout.about(name), Recall.of(state, name, layout),
+                        RegionChoice.of(state, name, layout), model,
                         new Segments(Segment.of(state, name), Segment.heldBy(state, name)),
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
@@ -178,15 +179,16 @@ public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, Segm
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
-        return new ModelPage(layout, recall, entry, segments, newest, olderOnes, serving, chart, rates, unread);
+        return new ModelPage(layout, recall, regions, entry, segments, newest, olderOnes, serving, chart, rates,
+                unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(layout, recall, entry, segments, versions, more, serving, chart, lately, unread);
+        return new ModelPage(layout, recall, regions, entry, segments, versions, more, serving, chart, lately, unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(layout, recall, entry, segments, versions, more, serving, chart, rates, why);
+        return new ModelPage(layout, recall, regions, entry, segments, versions, more, serving, chart, rates, why);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -205,7 +207,7 @@ public record ModelPage(PageLayout layout, Recall recall, ModelEntry entry, Segm
                         .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
-        return new ModelPage(layout, recall, entry, segments, versions, more, serving,
+        return new ModelPage(layout, recall, this.regions, entry, segments, versions, more, serving,
                 regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
                 rates, unread);
     }

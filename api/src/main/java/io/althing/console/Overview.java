@@ -85,6 +85,9 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         for (Rollout rollout : shown) {
             need(rollout).ifPresent(needs::add);
             atPause(state, rollout, now).ifPresent(needs::add);
+            rollout.scope().stream().flatMap(region -> StepGates.next(state, rollout.id(), region, now).stream())
+                    .filter(wait -> wait.rule().equals(Dependencies.RULE))
+                    .forEach(wait -> needs.add(new Need(wait.detail(), "/console/rollouts/" + rollout.id())));
             unrecovered(state, rollout).ifPresent(needs::add);
             if (!rollout.ended(state)) {
                 cutShort(state, past, rollout).forEach(needs::add);
@@ -97,8 +100,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         state.all(Table.TARGETS, "").forEach(target -> Dependencies.unmet(state, target)
                 .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
         // only a rollout leads to a quarantine
-        TableScan.rows(state, Table.LATEST_ROLLOUTS, "", Optional.empty())
-                .flatMap(model -> state.all(Table.ALIASES, model.key() + "/").stream())
+        TableScan.keys(state, Table.LATEST_ROLLOUTS, "", Optional.empty())
+                .flatMap(model -> state.all(Table.ALIASES, model + "/").stream())
                 .forEach(alias -> need(state, alias).ifPresent(needs::add));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));

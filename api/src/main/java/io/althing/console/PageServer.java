@@ -10,6 +10,7 @@ import io.althing.registry.Actor;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.security.Authenticator.Judgement;
+import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -44,9 +45,11 @@ final class PageServer {
 
     private final ApiContext api;
     private final AgentPages agents;
+    private final Renames renames;
     private final SharedPages shared = new SharedPages();
 
-    PageServer(ApiContext api, AgentPages agents) {
+    PageServer(ApiContext api, AgentPages agents, Renames renames) {
+        this.renames = renames;
         this.api = api;
         this.agents = agents;
     }
@@ -94,7 +97,7 @@ final class PageServer {
             } catch (ProblemException e) {
                 boolean inPath = context.pathParams().containsKey(e.problem().more().get("field"));
                 send(context, inPath ? 404 : 400, Page.of("console/nothing.jte",
-                        new Nothing(layout("Nothing", "", known.actor()), e.problem().detail())));
+                        new Nothing(layout("Nothing", "", known.actor()), e.problem().detail(), Optional.empty())));
             }
         });
     }
@@ -131,14 +134,26 @@ final class PageServer {
                 : shared.get(key + " " + agents.at(), () -> made(draft, layout));
         Future<Optional<String>> page = routes.workers()
                 .page(context, actor, draft.template(), api.settings().deadline(), making).compose(made -> made);
-        return page.map(text -> {
-            loop.runOnContext(now -> {
-                context.response().putHeader("ETag", tag);
-                send(context, text.isPresent() ? 200 : 404,
-                        text.orElseGet(() -> Page.of("console/nothing.jte", new Nothing(layout, ""))));
-            });
-            return null;
-        });
+        Map<String, String> names = Map.copyOf(context.pathParams());
+        return page.compose(text -> text.map(Future::succeededFuture)
+                .orElseGet(() -> routes.workers().page(context, actor, "nothing", api.settings().deadline(),
+                        () -> Page.of("console/nothing.jte", new Nothing(layout, "", fate(names)))))
+                .map(html -> {
+                    loop.runOnContext(now -> {
+                        context.response().putHeader("ETag", tag);
+                        send(context, text.isPresent() ? 200 : 404, html);
+                    });
+                    return null;
+                }));
+    }
+
+    private Optional<StoryLine.Link> fate(Map<String, String> names) {
+        try {
+            return Optional.ofNullable(names.get("model"))
+                    .flatMap(model -> renames.fate(model, names.getOrDefault("version", "")));
+        } catch (ColdStoreFault away) {
+            return Optional.empty();
+        }
     }
 
     /** A local read runs on the thread that asks, and the event loop also carries rollbacks and their confirmations. */

@@ -3,6 +3,7 @@ package io.althing.console;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * As many tags, metrics or parameters as fit into a line of a list.
@@ -19,8 +20,13 @@ public record Pairs(List<String> shown, int more) {
 
     /** @param asked what the reader searches for; names in it come first */
     public static Pairs of(Map<String, String> all, String asked) {
-        return new Pairs(all.keySet().stream().sorted(Comparator.comparing(name -> !asked.contains(name))).limit(MOST)
+        return new Pairs(all.keySet().stream().sorted(Comparator.comparing(name -> !names(asked, name))).limit(MOST)
                 .map(name -> name + "=" + brief(all.getOrDefault(name, ""))).toList(), Math.max(0, all.size() - MOST));
+    }
+
+    private static boolean names(String asked, String name) {
+        return asked.contains(name) && Pattern.compile("(^|,|metric:)\\s*" + Pattern.quote(name) + "\\s*($|[,:=<>!])")
+                .matcher(asked).find();
     }
 
     private static String brief(String value) {

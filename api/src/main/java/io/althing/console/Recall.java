@@ -4,9 +4,12 @@ import io.althing.registry.Actor;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Segment;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,10 +18,15 @@ import java.util.stream.Stream;
  * What the buttons that roll a model back do for the reader.
  *
  * @param regions those of the cluster to which the reader's roles are limited; empty for all
+ * @param main the model of which this one is a segment
+ * @param segments whether it has any
+ * @param bases of the micro-versions that are stable somewhere
  */
-public record Recall(boolean allowed, List<Region> regions) {
+public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments,
+        Map<VersionId, VersionId> bases) {
     public Recall {
         regions = List.copyOf(regions);
+        bases = Map.copyOf(bases);
     }
 
     static Recall of(RegistryState state, ModelName model, PageLayout layout) {
@@ -27,8 +35,13 @@ public record Recall(boolean allowed, List<Region> regions) {
         // a token outlives a region, and a rollback that names a removed one is refused
         List<Region> present = named.stream().filter(region -> state.get(Table.REGIONS, region.value()).isPresent())
                 .toList();
+        Map<VersionId, VersionId> bases = new HashMap<>();
+        state.all(Table.TARGETS, model + "/").stream().flatMap(target -> target.stable().stream())
+                .forEach(version -> state.get(Table.VERSIONS, Table.key(model, version))
+                        .flatMap(row -> row.lineage().base()).ifPresent(base -> bases.put(version, base)));
         return new Recall(layout.has(Actor.Role.OPERATOR) && limits.stream().allMatch(own -> own.include(model))
-                && (named.isEmpty() || !present.isEmpty()), present);
+                && (named.isEmpty() || !present.isEmpty()), present, Segment.heldBy(state, model).map(Segment::model),
+                !Segment.of(state, model).isEmpty(), bases);
     }
 
     /** What a rollback of the newest version is asked for with. */
@@ -51,23 +64,33 @@ public record Recall(boolean allowed, List<Region> regions) {
     /** What a person is told who is about to roll the newest version back. */
     public String words() {
         String newest = "The newest version that this model's users got";
-        return regions.isEmpty()
+        return (regions.isEmpty()
                 ? newest + " is taken back from all users at once and quarantined."
-                : limited(newest);
+                : limited(newest)) + ofSegments();
     }
 
     /** What a person is told who is about to roll the version back. */
     public String words(VersionId version) {
-        return regions.isEmpty()
-                ? "Every region stops serving " + version + " at once and returns to the version it served before. "
+        String target = bases.containsKey(version)
+                ? "its base " + bases.get(version) + ", or to the stable version where it is a canary"
+                : "the version it served before";
+        return (regions.isEmpty()
+                ? "Every region stops serving " + version + " at once and returns to " + target + ". "
                         + version + " is quarantined."
-                : limited(version.value());
+                : limited(version.value())) + ofSegments();
     }
 
     /** What a person is told who is about to stop serving the model. */
     public String stopWords() {
         return "No version of this model is served any more in " + (regions.isEmpty() ? "any region" : names(", "))
-                + ", and requests for it fail. Only a new rollout serves it again.";
+                + main.map(model -> ", and its users return to their next segment or to " + model)
+                        .orElse(", and requests for it fail")
+                + (segments ? ". Its segments are stopped too" : "") + ". Only a new rollout serves it again.";
+    }
+
+    private String ofSegments() {
+        return main.map(model -> " Without an earlier version, users return to their next segment or to " + model + ".")
+                .orElse(segments ? " Segments with the same files are rolled back too." : "");
     }
 
     private String limited(String what) {

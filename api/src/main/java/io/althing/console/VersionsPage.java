@@ -60,15 +60,16 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
      *
      * @param madeFrom the first few of each kind
      * @param registered its entry in the audit log; empty if that cannot be read
-     * @param formerly its names at the registration, if it or its model has another now
+     * @param formerly its earlier names, the latest first
      * @param rollouts the newest first
      */
     public record Column(VersionEntry entry, List<Relative> madeOf, List<Relative> madeFrom,
             Optional<Happened> registered,
-            Optional<VersionRef> formerly, List<Rollout> rollouts) {
+            List<VersionRef> formerly, List<Rollout> rollouts) {
         public Column {
             madeOf = List.copyOf(madeOf);
             madeFrom = List.copyOf(madeFrom);
+            formerly = List.copyOf(formerly);
             rollouts = List.copyOf(rollouts);
         }
 
@@ -102,13 +103,17 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
     }
 
     /** @param values one for each version; empty where it has none */
-    public record Fact(String name, List<String> values) {
+    public record Fact(String name, List<String> values, boolean numeric) {
         public Fact {
             values = List.copyOf(values);
         }
 
         public boolean differs() {
-            return values.stream().distinct().count() > 1;
+            return values.stream()
+                    .map(value -> numeric && NUMBER.matcher(value).matches()
+                            ? new BigDecimal(value).stripTrailingZeros().toString()
+                            : value)
+                    .distinct().count() > 1;
         }
 
         /** By how much the second number exceeds the first; empty unless both are numbers of a usual size, and differ. */
@@ -133,8 +138,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 .orElse("");
         List<Column> columns = names.stream().flatMap(name -> find.apply(name).stream())
                 .map(version -> new Column(new VersionEntries(state).of(version), Relative.madeOf(state, version),
-                        Relative.madeFrom(state, version, List.of(), true), Optional.empty(), Optional.empty(),
-                        List.of()))
+                        Relative.madeFrom(state, version, List.of(), true), Optional.empty(), List.of(), List.of()))
                 .toList();
         return ModelPage.of(state, model, layout).filter(known -> names.size() > 1 || fault.isEmpty())
                 .map(known -> new VersionsPage(known, columns,
@@ -162,9 +166,8 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         List<RolloutId> ids = log.back(Event.RolloutRequested.class, own, Optional.empty()).map(LogWalk.Found::event)
                 .filter(request -> request.version().equals(version.version())).limit(ROLLOUTS)
                 .map(Event.RolloutRequested::rollout).toList();
-        Optional<VersionRef> formerly = registered
-                .map(found -> new VersionRef(found.event().model(), found.event().version()))
-                .filter(first -> !first.equals(new VersionRef(model(), version.version())));
+        List<VersionRef> formerly = new Renames(log).former(new VersionRef(model(), version.version()),
+                registered.map(found -> found.happened().auditIndex()).orElse(0L));
         return store.read(new Consistency.Local(), state -> new Column(column.entry(), column.madeOf(),
                 Relative.madeFrom(state, version, newest, more), registered.map(LogWalk.Found::happened), formerly,
                 ids.stream().flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
@@ -178,7 +181,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
     }
 
     public Fact description() {
-        return new Fact("Description", columns.stream().map(column -> column.version().description()).toList());
+        return new Fact("Description", columns.stream().map(column -> column.version().description()).toList(), false);
     }
 
     /** What was registered, without the groups in which no version has anything. */
@@ -202,7 +205,8 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         List<Map<String, String>> each = columns.stream().map(Column::entry).map(facts).toList();
         return new Group(title, each.stream().flatMap(map -> map.keySet().stream()).distinct().sorted()
                 .map(name -> new Fact(name, each.stream()
-                        .map(map -> "".equals(map.get(name)) ? "(empty)" : map.getOrDefault(name, "")).toList()))
+                        .map(map -> "".equals(map.get(name)) ? "(empty)" : map.getOrDefault(name, "")).toList(),
+                        title.equals("Metrics")))
                 .toList());
     }
 

@@ -8,6 +8,9 @@ const dialog = document.querySelector('#ask');
 const PAUSE = 1000;
 const PATIENCE = 5000;
 const silence = document.querySelector('#silence');
+const [loading] = performance.getEntriesByType('navigation');
+// A search may read the whole registry, and an open tab would keep the node at that. A cheap page then tells whether the node answers.
+const slow = location.search && loading.responseStart - loading.requestStart > PAUSE / 2 && content.querySelector('#slow');
 let showing = false;
 let tag = '';
 let asked = 0;
@@ -15,7 +18,7 @@ let answered = Date.now();
 
 // A button that is replaced while it is held down gets no click, and a form would lose its files.
 function still() {
-  return document.hidden || dialog.open || content.querySelector('form.form, button:active, a:active') || content.dataset.still;
+  return slow || document.hidden || dialog.open || content.querySelector('form.form, button:active, a:active') || content.dataset.still;
 }
 
 // The same for a link, a field or a button in every version of the page, and another for a button that does something else.
@@ -92,7 +95,7 @@ async function show() {
   const known = ++asked % 2 && content.querySelector('.figures article') ? '' : tag;
   let refusal;
   try {
-    const answer = await fetch(location.href, {
+    const answer = await fetch(slow ? '/console/new-model' : location.href, {
       headers: {Accept: 'text/html', 'Althing-Part': 'content', ...known && {'If-None-Match': known}}, signal: AbortSignal.timeout(PATIENCE),
     });
     name(answer.headers.get('Althing-Reader'), answer.headers.get('Althing-Reader-Roles'));
@@ -135,15 +138,9 @@ async function show() {
 }
 
 localize(content);
-// A search may read the whole registry, and an open tab would keep the node at that.
-const slow = location.search && content.querySelector('#slow');
-const [loading] = performance.getEntriesByType('navigation');
-if (slow && loading.responseStart - loading.requestStart > PAUSE / 2) {
-  slow.hidden = false;
-} else {
-  document.addEventListener('visibilitychange', show);
-  setInterval(show, PAUSE);
-}
+if (slow) slow.hidden = false;
+document.addEventListener('visibilitychange', show);
+setInterval(show, PAUSE);
 
 // ---- buttons ----
 
@@ -168,8 +165,27 @@ function ask(button) {
   words.value = '';
   words.hidden = words.labels[0].hidden = !button.dataset.field;
   words.required = 'required' in button.dataset;
+  offerRegions(button.dataset);
   dialog.showModal();
   words.focus();
+}
+
+function offerRegions({regions, unserved}) {
+  const choice = dialog.querySelector('#ask-regions');
+  choice.hidden = !regions;
+  choice.replaceChildren(choice.firstChild, ...(regions ? regions.split(' ') : []).map(value => {
+    const label = document.createElement('label');
+    label.append(Object.assign(document.createElement('input'), {type: 'checkbox', checked: true, value}),
+      ` ${value}${unserved?.split(' ').includes(value) ? ' (does not serve this model now)' : ''}`);
+    return label;
+  }));
+}
+
+// Undefined for all regions, so that the node leaves out one that has become absent.
+function chosenRegions() {
+  const boxes = [...dialog.querySelectorAll('#ask-regions input')];
+  const chosen = boxes.filter(box => box.checked).map(box => box.value);
+  return !boxes.length || ('everywhere' in pressed.dataset && chosen.length === boxes.length) ? undefined : chosen;
 }
 
 // browsers have crypto.randomUUID only over HTTPS and on localhost
@@ -194,7 +210,10 @@ async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const ok = dialog.querySelector('#ask-ok');
   const {field, post, seen, method = 'POST'} = pressed.dataset;
-  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...field && {[field]: dialog.querySelector('#ask-words').value}});
+  const regions = chosenRegions();
+  // the node takes an empty list for all
+  if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
+  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {...sent, body, key: newKey()};
   const request = sent;
@@ -231,7 +250,8 @@ async function send() {
   } else if (post.endsWith('/abort')) {
     await aborted(said);
   } else if (post.endsWith('/stop')) {
-    await confirmed('The model is stopped.', mayStillServe(post.split('/')[3], undefined, target => said.regions.includes(target.region)));
+    await confirmed(`The model is stopped.${followed(said.segments)}`,
+      mayStillServe(post.split('/')[3], undefined, target => said.regions.includes(target.region), said.segments), said.segments);
   } else {
     finish();
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
@@ -268,19 +288,21 @@ function leaveOnlyClose() {
   close.focus();
 }
 
+const followed = segments => segments ? ` These segments followed: ${segments.join(', ')}.` : '';
+
 // The page stands still behind the dialog, so the dialog names a version that the node chose, and regions that may still serve it.
-async function rolledBack({version, regions, remaining}, model, chosen) {
+async function rolledBack({version, regions, remaining, segments}, model, chosen) {
   const [what, fault] = ['what', 'fault'].map(part => dialog.querySelector(`#ask-${part}`));
   const request = sent;
-  const result = `${version} is rolled back in ${regions.join(', ')}.${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`;
+  const result = `${version} is rolled back in ${regions.join(', ')}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`;
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
     + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT` : '';
-  const stays = chosen || kept;
+  const stays = chosen || kept || segments;
   if (stays) reopen();
   what.textContent = `${result} Waiting for the regions to confirm.`;
   fault.textContent = kept;
   leaveOnlyClose();
-  const doubts = await mayStillServe(model, version, target => regions.includes(target.region));
+  const doubts = await mayStillServe(model, version, target => regions.includes(target.region), segments);
   if (sent !== request) return;
   what.textContent = result;
   if (doubts) {
@@ -298,14 +320,14 @@ function aborted({model, version, scope}) {
   return confirmed('The rollout is aborted.', mayStillServe(model, version, target => scope.includes(target.region) || leaves(target)));
 }
 
-async function confirmed(result, asked) {
+async function confirmed(result, asked, stays) {
   const [what, request] = [dialog.querySelector('#ask-what'), sent];
   what.textContent = `${result} Waiting for the regions to confirm.`;
   leaveOnlyClose();
   const doubts = await asked;
   if (sent !== request) return;
   what.textContent = result;
-  if (doubts) {
+  if (doubts || stays) {
     reopen();
     dialog.querySelector('#ask-fault').textContent = doubts;
   } else {
@@ -315,9 +337,11 @@ async function confirmed(result, asked) {
 }
 
 // Names the regions of the awaited targets that do not confirm in time, silent agents, and the version's aliases; empty if there are none.
-async function mayStillServe(model, version, awaited) {
+async function mayStillServe(model, version, awaited, segments = []) {
   const [pointing, what] = version ? [aliases(model, version), version] : ['', model];
-  const late = await unconfirmed(model, awaited);
+  const each = await Promise.all([unconfirmed(model, awaited),
+    ...segments.map(async segment => (await unconfirmed(segment, () => true))?.map(region => `${region} for ${segment}`))]);
+  const late = each.every(Boolean) && each.flat();
   const serving = late
     ? (late.length ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${what}. The overview tells more. ` : '') + await silentAgents(what)
     : `The regions' confirmations could not be read, so users may still get ${what}. Look at the model's page. `;

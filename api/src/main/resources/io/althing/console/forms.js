@@ -259,10 +259,14 @@ function rename() {
 }
 
 // The revision covers neither a model's versions nor aliases.
-async function requireSameLoss() {
+async function requireSameLoss(path) {
+  // pages come from the node's own copy, which is current after this read
+  const {status, said} = await ask('GET', `/v1${path}`);
+  if (status === 404 && unsettled.open) return;
+  if (status !== 200) throw status ? refusal(status, said) : new Error(`This node gave no answer. ${AGAIN}`);
   const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(15_000)}).then(answer => answer.text()).catch(() => '');
   const now = new DOMParser().parseFromString(page, 'text/html').querySelector('#loss');
-  if (now?.textContent !== document.querySelector('#loss').textContent) {
+  if (now?.dataset.loss !== document.querySelector('#loss').dataset.loss) {
     throw new Error(`Nothing was deleted: ${now ? 'what would go has changed since you opened the page' : 'the node does not offer this deletion now'}. Reload the page`);
   }
 }
@@ -272,7 +276,7 @@ function remove() {
   const [, , model, , version] = path.split('/');
   onSubmit(async () => {
     if (field('confirmed') !== (version ?? model)) throw new Error(`To confirm, type ${version ?? model}`);
-    if (!unsettled.key) await requireSameLoss();
+    await requireSameLoss(path);
     await change('DELETE', `/v1${path}${field('reason') && `?reason=${encodeURIComponent(field('reason'))}`}`, undefined, asShown());
     return version ? `/console/models/${model}` : '/console/models';
   });

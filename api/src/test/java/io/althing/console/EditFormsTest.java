@@ -90,10 +90,15 @@ class EditFormsTest {
     }
 
     @Test
-    void a_deletion_takes_no_version_that_came_after_the_form_was_opened() throws Exception {
+    void a_deletion_takes_no_version_that_came_after_the_form_was_opened_even_at_the_second_press() throws Exception {
         browser.follow("Delete");
-        Moves.register(region, Town.V2);
         browser.type("[name=confirmed]", "digits");
+        browser.value(
+                "const plain = fetch; window.fetch = (to, how) => how.method === 'DELETE' ? (window.fetch = plain, Promise.reject()) : plain(to, how); 0");
+        browser.press("Delete");
+        browser.await("document.body.innerText.includes('gave no answer')");
+        Moves.register(region, Town.V2);
+        region.as(Town.OPERATOR).delete("/v1/models/digits/versions/v1");
         browser.press("Delete");
         browser.await("document.body.innerText.includes('what would go has changed')");
         assertThat(region.as(Town.OPERATOR).get("/v1/models/digits/versions/v2").status()).isEqualTo(200);

@@ -77,7 +77,7 @@ class OpenPageTest {
             assertThat(region.as(Town.APPROVER).get(page).body())
                     .contains("Steering this rollout needs the role operator", "in at least one region");
             assertThat(region.as(Town.APPROVER).get("/console/models/digits").body())
-                    .contains("needs the role operator", "not limited to regions");
+                    .contains("needs the role operator", "in at least one region");
         }
     }
 

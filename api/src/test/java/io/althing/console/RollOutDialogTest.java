@@ -106,4 +106,18 @@ class RollOutDialogTest {
         browser.value("answer()");
         assertThat(browser.value("rollouts").asInt()).isZero();
     }
+
+    @Test
+    void the_request_names_the_regions_that_stay_ticked() throws Exception {
+        browser.type("#ask-words", "");
+        browser.value("""
+                window.fetch = (to, how) => new Promise(() => window.body ??= how.body);
+                document.querySelectorAll('#ask-regions input').forEach(box => box.click())""");
+        browser.value(CONFIRM);
+        browser.await("document.querySelector('#ask-fault').textContent === 'Choose at least one region'");
+        browser.value("document.querySelector('#ask-regions [value=eu-west]').click()");
+        browser.value(CONFIRM);
+        browser.await("window.body");
+        assertThat(browser.value("body").asText()).contains("\"regions\":[\"eu-west\"]");
+    }
 }

@@ -330,4 +330,20 @@ class RollbackDialogTest {
         assertThat(browser.value(FAULT).asText()).contains("Not confirmed yet by ap-south, eu-west",
                 "still get digits");
     }
+
+    @Test
+    void a_segment_that_followed_is_named_and_awaited() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
+        changesGet("Response.json({version: 'v2', regions: ['ap-south'], remaining: [], segments: ['digits.pro']})");
+        browser.value("""
+                const [next, timeout] = [fetch, AbortSignal.timeout];
+                AbortSignal.timeout = time => timeout(time / 5);
+                window.fetch = async (to, how) => to.endsWith('/serving')
+                  ? Response.json({items: [{region: 'ap-south', confirmed: !to.includes('.pro')}]}) : next(to, how);
+                0""");
+        browser.value(CONFIRM);
+        browser.await(ANSWERED);
+        assertThat(browser.text()).contains("segments followed: digits.pro",
+                "Not confirmed yet by ap-south for digits.pro");
+    }
 }

@@ -24,6 +24,9 @@ import io.althing.resource.TestRegion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -76,8 +79,8 @@ class VersionsPageTest {
 
     @Test
     void a_difference_keeps_all_its_whole_digits() {
-        assertThat(new VersionsPage.Fact("rows", List.of("1234567", "2469135")).change()).isEqualTo("+1234568");
-        assertThat(new VersionsPage.Fact("auc", List.of("0.5", "0.376543211")).change()).isEqualTo("-0.123457");
+        assertThat(new VersionsPage.Fact("rows", List.of("1234567", "2469135"), true).change()).isEqualTo("+1234568");
+        assertThat(new VersionsPage.Fact("auc", List.of("0.5", "0.376543211"), true).change()).isEqualTo("-0.123457");
     }
 
     @Test
@@ -130,14 +133,18 @@ class VersionsPageTest {
     }
 
     @Test
-    void a_renamed_version_keeps_who_registered_it() {
+    void a_renamed_version_keeps_who_registered_it_and_its_names_lead_to_each_other() throws Exception {
         region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V1, Town.V3));
         region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V2, Town.V1));
         assertThat(page("/console/models/digits/versions/v1")).contains("by adam");
 
         region.propose(Town.OPERATOR,
                 new CatalogCommand.RenameModel(Town.DIGITS, new ModelName("figures"), Optional.empty()));
-        assertThat(page("/console/models/figures/versions/v1")).contains("by adam");
+        assertThat(page("/console/models/figures/versions/v1")).contains("by adam", "entries as digits v1",
+                "entries as digits v2");
+        assertThat(missing("/console/models/digits")).contains("/console/models/figures\"");
+        assertThat(missing("/console/models/digits/versions/v2"))
+                .contains("was renamed to v1");
     }
 
     @Test
@@ -226,6 +233,17 @@ class VersionsPageTest {
             assertThat(page(model + act)).contains("class=\"form\"");
             assertThat(region.as(Town.APPROVER).get(model + act).body()).contains("needs the role operator")
                     .doesNotContain("class=\"form\"");
+        }
+    }
+
+    private String missing(String path) throws Exception {
+        try (var http = HttpClient.newHttpClient()) {
+            HttpResponse<String> answer = http.send(
+                    HttpRequest.newBuilder(region.base().resolve(path))
+                            .header("Authorization", "Bearer " + Town.OPERATOR.id()).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            assertThat(answer.statusCode()).isEqualTo(404);
+            return answer.body();
         }
     }
 }

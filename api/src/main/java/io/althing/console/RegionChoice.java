@@ -1,0 +1,46 @@
+package io.althing.console;
+
+import io.althing.registry.Actor;
+import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRecord;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Segment;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import java.util.List;
+
+/**
+ * The regions that "Roll out" offers the reader.
+ *
+ * @param unserved those of them that serve nothing of a model that others serve
+ * @param everywhere whether they are what a request without regions means
+ */
+public record RegionChoice(List<String> offered, List<String> unserved, boolean everywhere) {
+    public RegionChoice {
+        offered = List.copyOf(offered);
+        unserved = List.copyOf(unserved);
+    }
+
+    static RegionChoice of(RegistryState state, ModelName model, PageLayout layout) {
+        List<Region> own = layout.actor().limits().map(Actor.Limits::regions).orElse(List.of());
+        List<Region> present = state.all(Table.REGIONS, "").stream()
+                .filter(region -> !region.absent() && !region.paused()).map(RegionRecord::region).toList();
+        List<Region> ofMain = Segment.heldBy(state, model).map(segment -> serving(state, segment.model()))
+                .orElse(List.of());
+        List<Region> offered = present.stream()
+                .filter(region -> (own.isEmpty() || own.contains(region))
+                        && (ofMain.isEmpty() || ofMain.contains(region)))
+                .toList();
+        List<Region> served = serving(state, model);
+        return new RegionChoice(offered.stream().map(Region::value).toList(),
+                offered.stream().filter(region -> !served.isEmpty() && !served.contains(region)).map(Region::value)
+                        .toList(),
+                own.isEmpty() && offered.equals(present));
+    }
+
+    private static List<Region> serving(RegistryState state, ModelName model) {
+        return state.all(Table.TARGETS, model + "/").stream().filter(target -> target.stable().isPresent())
+                .map(ServingTarget::region).toList();
+    }
+}

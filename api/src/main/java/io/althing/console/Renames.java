@@ -1,0 +1,82 @@
+package io.althing.console;
+
+import io.althing.audit.entry.EntryField;
+import io.althing.audit.entry.EntryFilter;
+import io.althing.registry.Event;
+import io.althing.registry.VersionRef;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Follows models and versions through their renames in the audit log. Any thread; blocks. */
+record Renames(LogWalk log) {
+    private static final int MOST = 10;
+
+    /** The names that the version has had since this audit entry, the latest first. */
+    List<VersionRef> former(VersionRef present, long since) {
+        List<VersionRef> names = new ArrayList<>();
+        Optional<LogWalk.Found<?>> rename = leadingTo(present, Optional.empty());
+        VersionRef name = present;
+        while (rename.isPresent() && index(rename.get()) > since && names.size() < MOST) {
+            name = rename.get().event() instanceof Event.ModelRenamed model
+                    ? new VersionRef(model.model(), name.version())
+                    : new VersionRef(name.model(), ((Event.VersionRenamed) rename.get().event()).version());
+            names.add(name);
+            rename = leadingTo(name, Optional.of(index(rename.get()) - 1));
+        }
+        return names.stream().distinct().filter(other -> !other.equals(present)).toList();
+    }
+
+    private Optional<LogWalk.Found<?>> leadingTo(VersionRef name, Optional<Long> start) {
+        EntryFilter model = LogWalk.about(name.model());
+        return latest(Stream.of(last(Event.ModelRenamed.class, model, start, event -> event.to().equals(name.model())),
+                last(Event.VersionRenamed.class, model.with(EntryField.VERSION, name.version().value()), start,
+                        event -> event.to().equals(name.version()))));
+    }
+
+    /**
+     * What became of a model or a version that is not there, with a link to its next name or to its deletion.
+     *
+     * @param version empty for the model itself
+     */
+    Optional<StoryLine.Link> fate(String model, String version) {
+        EntryFilter ofModel = EntryFilter.ALL.with(EntryField.MODEL, model);
+        EntryFilter ofVersion = ofModel.with(EntryField.VERSION, version);
+        return latest(Stream.of(
+                last(Event.VersionRenamed.class, ofVersion, Optional.empty(),
+                        event -> event.version().value().equals(version)),
+                last(Event.VersionDeleted.class, ofVersion, Optional.empty(), event -> true)))
+                .or(() -> latest(Stream.of(
+                        last(Event.ModelRenamed.class, ofModel, Optional.empty(),
+                                event -> event.model().value().equals(model)),
+                        last(Event.ModelDeleted.class, ofModel, Optional.empty(), event -> true))))
+                .map(found -> switch (found.event()) {
+                    case Event.ModelRenamed e -> new StoryLine.Link("A model " + model + " was renamed to " + e.to(),
+                            "/console/models/" + e.to() + (version.isEmpty() ? "" : "/versions/" + version));
+                    case Event.VersionRenamed e ->
+                        new StoryLine.Link(model + " " + version + " was renamed to " + e.to(),
+                                "/console/models/" + model + "/versions/" + e.to());
+                    default -> new StoryLine.Link(
+                            (found.event() instanceof Event.ModelDeleted ? "A model " + model : model + " " + version)
+                                    + " was deleted by " + found.happened().who(),
+                            "/console/audit/" + index(found));
+                });
+    }
+
+    private <E extends Event> Optional<LogWalk.Found<?>> last(Class<E> type, EntryFilter filter, Optional<Long> start,
+            Predicate<E> wanted) {
+        return log.back(type, filter, start).filter(found -> wanted.test(found.event())).findFirst()
+                .map(found -> found);
+    }
+
+    private static Optional<LogWalk.Found<?>> latest(Stream<Optional<LogWalk.Found<?>>> some) {
+        return some.flatMap(Optional::stream).max(Comparator.comparingLong(Renames::index));
+    }
+
+    private static long index(LogWalk.Found<?> found) {
+        return found.happened().auditIndex();
+    }
+}
