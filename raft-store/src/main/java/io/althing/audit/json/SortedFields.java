@@ -14,6 +14,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of an object, immutable. They mostly arrive in order, and then a list is made much faster than a tree. */
+// the type of Json.JObject#fields; nothing needs the methods of NavigableMap
+@SuppressWarnings("JdkObsolete")
 final class SortedFields extends AbstractMap<String, Json> implements SortedMap<String, Json> {
     private final List<Map.Entry<String, Json>> fields;
 
