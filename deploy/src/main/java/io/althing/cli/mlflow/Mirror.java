@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,8 @@ final class Mirror {
     private final Map<String, Registered> seen = new TreeMap<>();
     /** The problems of each model, when it was last tried. */
     private final Map<String, List<String>> unfinished = new HashMap<>();
+    /** All that the source had since a model was last copied without a problem. What it lacks of that now is to be deleted. */
+    private final Map<String, Registered> had = new HashMap<>();
     private long passes;
     private final List<String> problems = new ArrayList<>();
     private int models;
@@ -78,10 +81,17 @@ final class Mirror {
         passes++;
         SortedSet<String> names = Registered.names(copy.from());
         names.addAll(seen.keySet());
+        Map<String, Registered> ensembles = new TreeMap<>();
         for (String name : names) {
-            attempt(name, () -> Registered.read(copy.from(), name).ifPresentOrElse(now -> model(name, now),
-                    () -> vanished(name)));
+            attempt(name, () -> Registered.read(copy.from(), name).ifPresentOrElse(now -> {
+                if (now.hasComponents()) {
+                    ensembles.put(name, now);
+                } else {
+                    model(name, now);
+                }
+            }, () -> vanished(name)));
         }
+        ensembles.forEach((name, now) -> attempt(name, () -> model(name, now)));
         return new Result(models, versions, withFiles, changes, List.copyOf(problems));
     }
 
@@ -101,6 +111,7 @@ final class Mirror {
 
     /** A source that has lost its data looks the same, so a person decides. */
     private void vanished(String name) {
+        had.remove(name);
         if (seen.remove(name) != null) {
             problems.add(name + ": deleted or renamed at the source; to delete the copy: althing model delete "
                     + ModelName.of(name));
@@ -108,12 +119,11 @@ final class Mirror {
     }
 
     private void model(String name, Registered now) {
-        Registered before = seen.getOrDefault(name, Registered.NONE);
-        if (now.equals(before) && (!unfinished.containsKey(name) || passes % PASSES_BETWEEN_TRIES != 0)) {
+        if (now.equals(seen.get(name)) && (!unfinished.containsKey(name) || passes % PASSES_BETWEEN_TRIES != 0)) {
             problems.addAll(unfinished.getOrDefault(name, List.of()));
             return;
         }
-        if (seen.containsKey(name) && differs(TIMES.getFirst(), before.model(), now.model())) {
+        if (differs(TIMES.getFirst(), seen.getOrDefault(name, now).model(), now.model())) {
             throw anotherModel();
         }
         int known = problems.size();
@@ -124,13 +134,16 @@ final class Mirror {
                     "the destination has another model of this name. Rename one, or to join them give that one the tag "
                             + Registered.FROM + "=" + source);
         }
-        if (there.isFrom(source) && there.isCopyOfEarlierThan(now)) {
+        if (!there.isCopyOf(now, source) && !now.isCopyOf(there, destination)) {
             throw anotherModel();
         }
-        attempt(name, () -> describe(MODELS, before.model(), now.model(), there.model()));
+        Registered before = had.merge(name, now, Registered::and);
+        describe(MODELS, before.model(), now.model(), there.model());
         Set<Long> copied = versions(name, before, now, there);
         aliases(name, before, now, there, copied);
-        before.versions().forEach((number, version) -> attempt(name + " " + number, () -> {
+        warnOfOthers(name, before, there);
+        // a base can go only after its micro-versions
+        before.versions().reversed().forEach((number, version) -> attempt(name + " " + number, () -> {
             // a page of MLflow's search leaves a version out if another is deleted meanwhile
             if (!now.versions().containsKey(number) && there.versions().containsKey(number)
                     && Registered.same(version, there.versions().get(number))
@@ -139,7 +152,7 @@ final class Mirror {
                 change("DELETE", VERSIONS + "delete", key(version));
             }
         }));
-        if (there.isFrom(source) && (models + versions + changes > done
+        if (there.isCopyOf(now, source) && (models + versions + changes > done
                 || !now.model().path(TIMES.getFirst()).equals(there.model().path(TIMES.getFirst())))) {
             backdate(now.model());
         }
@@ -147,11 +160,13 @@ final class Mirror {
         unfinished.remove(name);
         if (problems.size() > known) {
             unfinished.put(name, List.copyOf(problems.subList(known, problems.size())));
+        } else {
+            had.put(name, now);
         }
     }
 
     private static LeftOut anotherModel() {
-        return new LeftOut("the source has another model of this name now; delete or rename the copy, and start again");
+        return new LeftOut("the source has another model of this name now; rename one of the two, and start again");
     }
 
     private Registered created(JsonNode model) {
@@ -202,13 +217,22 @@ final class Mirror {
             attempt(name + " " + number, () -> update(before.versions().getOrDefault(number, JsonNodes.object()),
                     pair.getKey(), pair.getValue()));
         });
-        there.versions().forEach((number, version) -> {
-            if (inUse(version) && !now.versions().containsKey(number) && !before.versions().containsKey(number)) {
-                copy.progress().accept("warning: only the destination has " + name + " " + number + ", and it is in "
-                        + version.path(STAGE).asText() + " there; archive it unless clients are to load it");
-            }
-        });
         return copied;
+    }
+
+    /** The source may have deleted them while nothing followed it. */
+    private void warnOfOthers(String name, Registered before, Registered there) {
+        String others = Stream.concat(
+                there.versions().entrySet().stream().filter(each -> !before.versions().containsKey(each.getKey()))
+                        .map(each -> "version " + each.getKey()
+                                + (inUse(each.getValue()) ? " in " + each.getValue().path(STAGE).asText() : "")),
+                there.aliases().keySet().stream().filter(alias -> !before.aliases().containsKey(alias))
+                        .map(alias -> "alias " + alias))
+                .collect(Collectors.joining(", "));
+        if (!others.isEmpty()) {
+            copy.progress().accept("warning: only the destination has these of " + name + ": " + others
+                    + ". Delete what clients are not to load");
+        }
     }
 
     private static boolean inUse(JsonNode version) {
@@ -241,8 +265,7 @@ final class Mirror {
 
     private void update(JsonNode before, JsonNode version, JsonNode present) {
         int done = changes;
-        attempt(version.path("name").asText() + " " + version.path("version").asText(),
-                () -> describe(VERSIONS, before, version, present));
+        describe(VERSIONS, before, version, present);
         if (differs(STAGE, version, present)) {
             change("POST", VERSIONS + "transition-stage",
                     key(version).put("stage", version.path(STAGE).asText()));
@@ -258,12 +281,15 @@ final class Mirror {
     }
 
     private void describe(String noun, JsonNode before, JsonNode now, JsonNode there) {
+        String subject = (now.path("name").asText() + " " + now.path("version").asText()).strip();
         if (differs("description", now, there)) {
-            change("PATCH", noun + "update", key(now).put("description", now.path("description").asText("")));
+            attempt(subject, () -> change("PATCH", noun + "update",
+                    key(now).put("description", now.path("description").asText(""))));
         }
         follow(tags(before), tags(now), tags(there),
-                (tag, value) -> change("POST", noun + "set-tag", key(now).put("key", tag).put("value", value)),
-                tag -> change("DELETE", noun + "delete-tag", key(now).put("key", tag)));
+                (tag, value) -> attempt(subject,
+                        () -> change("POST", noun + "set-tag", key(now).put("key", tag).put("value", value))),
+                tag -> attempt(subject, () -> change("DELETE", noun + "delete-tag", key(now).put("key", tag))));
     }
 
     /** A copy starts no rollout, so it leaves a governed alias alone. */

@@ -1,9 +1,11 @@
 package io.althing.cli.mlflow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.catalog.Prompts;
 import io.althing.client.JsonNodes;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -66,21 +68,43 @@ record Registered(JsonNode model, SortedMap<Long, JsonNode> versions) {
         return registry.equals(tags(model).get(FROM));
     }
 
-    /** Whether this is the copy of a model that was created before that one. */
-    boolean isCopyOfEarlierThan(Registered other) {
-        String created = tags(model).getOrDefault(CREATED, "");
-        return created.matches("[0-9]{1,18}")
-                && Long.parseLong(created) < other.model.path("creation_timestamp").asLong();
+    /** Names change at both sides, so the time of creation tells models apart. One that was joined by hand has no such tag. */
+    boolean isCopyOf(Registered other, String registry) {
+        String created = tags(model).get(CREATED);
+        return isFrom(registry) && (created == null || isExportOf(model, other.model)
+                || created.equals(tags(other.model).get(CREATED)));
+    }
+
+    /** The later state, with the versions, tags and aliases that only this one has. */
+    Registered and(Registered later) {
+        var all = new TreeMap<>(versions);
+        later.versions.forEach((number, version) -> all.merge(number, version, Registered::joined));
+        return new Registered(joined(model, later.model), all);
+    }
+
+    private static JsonNode joined(JsonNode earlier, JsonNode later) {
+        ObjectNode both = later.deepCopy();
+        for (String list : List.of("tags", "aliases")) {
+            both.putArray(list).addAll(
+                    Stream.of(earlier, later).flatMap(item -> item.path(list).valueStream()).distinct().toList());
+        }
+        return both;
+    }
+
+    boolean hasComponents() {
+        return versions.values().stream().anyMatch(version -> tags(version).containsKey("althing.components"));
     }
 
     static boolean isExportOf(JsonNode copy, JsonNode original) {
         return original.path("creation_timestamp").asText().equals(tags(copy).get(CREATED));
     }
 
-    /** Whether the source's version and the destination's are copies of each other. An import is not older than its original. */
+    /** Whether the source's version and the destination's are copies of each other. An import is not older than its original, and may
+    * have the run that its files name. */
     static boolean same(JsonNode one, JsonNode other) {
         return isExportOf(one, other) || isExportOf(other, one) || (one.path("source").equals(other.path("source"))
-                && one.path("run_id").asText("").equals(other.path("run_id").asText(""))
+                && Stream.of(one, other).map(version -> version.path("run_id").asText("")).filter(run -> !run.isEmpty())
+                        .distinct().count() < 2
                 && one.path("creation_timestamp").asLong() <= other.path("creation_timestamp").asLong()
                         + CLOCKS_APART_MILLIS
                 && Objects.equals(tags(one).get(Prompts.TEXT), tags(other).get(Prompts.TEXT)));

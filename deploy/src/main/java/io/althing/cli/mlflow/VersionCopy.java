@@ -44,6 +44,10 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
         if (!importing) {
             return exported(version, request, location);
         }
+        // the registry takes no time from the future, and the next run would not know the copy
+        if (version.path("creation_timestamp").asLong() > Instant.now().toEpochMilli()) {
+            dated(request, version);
+        }
         String folder = "althing-copies/" + ModelName.of(name) + "/" + number + "-"
                 + version.path("creation_timestamp").asLong();
         Optional<String> copied = proxied(location).flatMap(path -> copy(path, folder));
@@ -64,8 +68,10 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
                 .filter(last -> Long.parseLong(last) >= version.path("version").asLong()).isPresent()) {
             throw passed();
         }
-        request.put("source", location).withArray("tags").addObject().put("key", Registered.CREATED).put("value",
-                version.path("creation_timestamp").asText());
+        dated(request.put("source", location), version);
+        Optional.of(version.path("model_id").asText(""))
+                .filter(id -> id.matches("m-\\w+") && to.find("logged-models/" + id).isPresent())
+                .ifPresent(id -> request.put("model_id", id));
         if (location.startsWith("models:/m-")) {
             request.put("model_id", location.substring("models:/".length()));
         }
@@ -81,6 +87,11 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
             request.put("source", "mlflow-artifacts:/" + copied).put("model_id", id);
         }
         return Map.entry(numbered(request, version.path("version").asLong()), files.isPresent());
+    }
+
+    private static void dated(ObjectNode request, JsonNode version) {
+        request.withArray("tags").addObject().put("key", Registered.CREATED).put("value",
+                version.path("creation_timestamp").asText());
     }
 
     static LeftOut passed() {

@@ -166,4 +166,39 @@ class MirrorTest {
         assertThat(meanwhile).containsEntry("copying", List.of("Production"));
         assertThat(stages.get()).containsExactly("Archived", "Production");
     }
+
+    @Test
+    void a_model_that_takes_anothers_name_is_never_merged_into_it() {
+        write(stock, "POST", "registered-models/create", "name", "older");
+        write(stock, "POST", "model-versions/create", "name", "older", "source", "s3://older");
+        write(stock, "POST", "registered-models/create");
+        importing(false).pass();
+
+        write(stock, "POST", "registered-models/rename", "new_name", "retired");
+        write(stock, "POST", "registered-models/rename", "name", "older", "new_name", NAME);
+        write(ours, "PATCH", "registered-models/update", "description", "the other one");
+        assertThat(importing(false).pass().problems()).singleElement().asString().contains("another model");
+        assertThat(export().problems()).singleElement().asString().contains("another model");
+        assertThat(at(ours).versions()).isEmpty();
+        assertThat(at(stock).model().path("description").asText()).isEmpty();
+    }
+
+    @Test
+    @Tag("long")
+    void a_refused_deletion_is_tried_again() {
+        write(stock, "POST", "registered-models/create");
+        write(stock, "POST", "model-versions/create", "source", "s3://1");
+        Mirror following = importing(false);
+        following.pass();
+        ObjectNode update = JsonNodes.object().put("name", NAME).put("source", "s3://2");
+        update.withArray("tags").addObject().put("key", "althing.base").put("value", "1");
+        ours.write("POST", "model-versions/create", update);
+
+        write(stock, "DELETE", "model-versions/delete", "version", "1");
+        assertThat(following.pass().problems()).hasSize(1);
+        write(ours, "DELETE", "model-versions/delete", "version", "2");
+        write(stock, "PATCH", "registered-models/update", "description", "changed");
+        assertThat(following.pass().problems()).isEmpty();
+        assertThat(at(ours).versions()).isEmpty();
+    }
 }
