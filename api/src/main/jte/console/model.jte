@@ -44,8 +44,8 @@
 <tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div>
 @template.console.pairs(all = entry.tags())</td>
 <td class="number">@template.console.stages(stages = entry.stages())</td>
-<td>@template.console.readiness(version = version)
-@template.console.versionButtons(page = page, version = version)</td>
+<td>@template.console.readiness(entry = entry)
+@template.console.versionButtons(page = page, entry = entry)</td>
 <td>@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>
 @for(String metric : page.metrics())<td class="number" data-label="${metric}">${version.metrics().getOrDefault(metric, "–")}</td>@endfor
 <td class="note">@for(String words : page.origin(version))<div>${words}</div>@endfor

@@ -24,9 +24,9 @@
 <div><button type="button" data-method="PUT" data-post="/v1/models/${model}/versions/${column.name()}/stage" data-body='{"stage":"${stage}"}' data-what="Staged tells others that a version may be rolled out. It starts no rollout, and no rollout requires it." disabled="${!page.layout().registers()}">Mark as ${stage}</button></div>
 @if(!page.layout().registers())<div class="note">Needs the role operator for ${model}.</div>@endif
 @endif</td>@endfor</tr>
-<tr><th scope="row">State</th>@for(var column : columns)<td>@template.console.readiness(version = column.version())
+<tr><th scope="row">State</th>@for(var column : columns)<td>@template.console.readiness(entry = column.entry())
 @if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region yet" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif
-@template.console.versionButtons(page = page.parent(), version = column.version())
+@template.console.versionButtons(page = page.parent(), entry = column.entry())
 @if(!page.layout().registers())<div class="note">Rollouts and rollbacks need the role operator for ${model}.</div>@endif</td>@endfor</tr>
 <tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${!column.formerly().isEmpty() ? "none under this name" : column.registered().isPresent() ? "none" : "–"}@endif
 @for(var rollout : column.rollouts())<div class="attempt"><a href="/console/rollouts/${rollout.id().value()}">${Words.of(rollout.state())}</a>

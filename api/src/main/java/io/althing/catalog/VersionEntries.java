@@ -7,6 +7,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.rules.Segments;
 import io.althing.registry.VersionDetails;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,6 +34,7 @@ public final class VersionEntries {
         return new VersionEntry(version, details,
                 service.stages(version, details.map(VersionDetails::stage).orElse(DeclaredStage.NONE)),
                 Stream.of(Dependents.OF_BASE, Dependents.OF_COMPONENT)
-                        .anyMatch(way -> way.of(state, itself).findAny().isPresent()));
+                        .anyMatch(way -> way.of(state, itself).findAny().isPresent()),
+                Segments.quarantine(state, version));
     }
 }

@@ -18,9 +18,10 @@ import java.util.SortedMap;
  *
  * @param details empty below {@link FeatureLevel#CATALOG}
  * @param hasDependents whether it is the base or a component of any version
+ * @param quarantine its own, or in a segment that of the main model's version with the same files
  */
 public record VersionEntry(ModelVersion version, Optional<VersionDetails> details, Stages stages,
-        boolean hasDependents) {
+        boolean hasDependents, Optional<String> quarantine) {
     /** The version of that name, if there is one. */
     public static Optional<VersionEntry> find(RegistryState state, ModelName model, VersionId version) {
         return state.get(Table.VERSIONS, Table.key(model, version)).map(new VersionEntries(state)::of);

@@ -10,6 +10,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.rules.Segments;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
@@ -72,7 +73,7 @@ public record Journey(Rollout rollout, List<Part> parts) {
     private static String quarantine(RegistryState state, Rollout rollout, RegionRollout part) {
         return rollout.state() == Rollout.State.AWAITING_APPROVAL && part.open()
                 ? state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
-                        .flatMap(ModelVersion::quarantine)
+                        .flatMap(version -> Segments.quarantine(state, version))
                         .map(why -> rollout.version() + " is quarantined (" + why + "); ").orElse("")
                 : "";
     }

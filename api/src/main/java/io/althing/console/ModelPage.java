@@ -154,10 +154,17 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
     }
 
     /** What a person is told who is about to roll the version out. */
-    public String trial(ModelVersion version) {
-        return "Regions try " + version.version() + " as their policies say." + version.quarantine()
-                .map(why -> " It is quarantined (" + why + "); with a reason it is rolled out all the same.")
-                .orElse("");
+    public String trial(VersionEntry version) {
+        return (regions.unserved().equals(regions.offered())
+                ? ""
+                : "Regions try " + version.version().version() + " as their policies say. ")
+                + (regions.unserved().isEmpty()
+                        ? ""
+                        : "A region that does not serve this model gives "
+                                + version.version().version() + " to all its users at once, without a canary. ")
+                + version.quarantine()
+                        .map(why -> "It is quarantined (" + why + "); with a reason it is rolled out all the same.")
+                        .orElse("");
     }
 
     /** Where the version comes from, as far as somebody said. */

@@ -6,7 +6,6 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
 import io.althing.registry.Freeze;
 import io.althing.registry.Leftover;
-import io.althing.registry.ModelVersion;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
@@ -25,6 +24,7 @@ import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.Leftovers;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -344,7 +344,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
     }
 
     private static boolean failed(RegistryState state, ServingTarget target, VersionId version) {
-        return state.get(Table.VERSIONS, Table.key(target.model(), version)).flatMap(ModelVersion::quarantine)
+        return state.get(Table.VERSIONS, Table.key(target.model(), version))
+                .flatMap(row -> Segments.quarantine(state, row))
                 .isPresent();
     }
 }

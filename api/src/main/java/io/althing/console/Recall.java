@@ -72,12 +72,17 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     /** What a person is told who is about to roll the version back. */
     public String words(VersionId version) {
         String target = bases.containsKey(version)
-                ? "its base " + bases.get(version) + ", or to the stable version where it is a canary"
-                : "the version it served before";
+                ? "its base " + bases.get(version)
+                        + ", or to an earlier version if that has failed; a canary returns to the stable version"
+                : "the last good version that it served";
         return (regions.isEmpty()
                 ? "Every region stops serving " + version + " at once and returns to " + target + ". "
                         + version + " is quarantined."
-                : limited(version.value())) + ofSegments();
+                : limited(version.value()))
+                + ofSegments()
+                + (bases.containsValue(version)
+                        ? " Regions keep its micro-versions; roll those back on the model's page."
+                        : "");
     }
 
     /** What a person is told who is about to stop serving the model. */

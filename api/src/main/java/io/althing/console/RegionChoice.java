@@ -13,10 +13,9 @@ import java.util.List;
 /**
  * The regions that "Roll out" offers the reader.
  *
- * @param unserved those of them that serve nothing of a model that others serve
- * @param everywhere whether they are what a request without regions means
+ * @param unserved those of them that serve nothing of the model
  */
-public record RegionChoice(List<String> offered, List<String> unserved, boolean everywhere) {
+public record RegionChoice(List<String> offered, List<String> unserved) {
     public RegionChoice {
         offered = List.copyOf(offered);
         unserved = List.copyOf(unserved);
@@ -34,9 +33,8 @@ public record RegionChoice(List<String> offered, List<String> unserved, boolean 
                 .toList();
         List<Region> served = serving(state, model);
         return new RegionChoice(offered.stream().map(Region::value).toList(),
-                offered.stream().filter(region -> !served.isEmpty() && !served.contains(region)).map(Region::value)
-                        .toList(),
-                own.isEmpty() && offered.equals(present));
+                offered.stream().filter(region -> !served.contains(region)).map(Region::value)
+                        .toList());
     }
 
     private static List<Region> serving(RegistryState state, ModelName model) {

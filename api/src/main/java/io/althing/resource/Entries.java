@@ -48,12 +48,13 @@ final class Entries {
     static Json version(Wire wire, VersionEntry entry) {
         var stages = new TreeMap<String, Stage>();
         entry.stages().regions().forEach((region, stage) -> stages.put(region.value(), stage));
-        return both(wire, entry.version(),
+        Json shown = both(wire, entry.version(),
                 new OfVersion(entry.stages().overall(), stages, entry.declaredStage(),
                         entry.details().map(VersionDetails::number),
                         entry.tags(), Optional.of(entry.origin()).filter(origin -> !origin.equals(Origin.NONE)),
                         entry.details().flatMap(VersionDetails::registeredBy),
                         Optional.of(true).filter(yes -> entry.hasDependents()), entry.updatedAt(), entry.revision()));
+        return entry.quarantine().<Json>map(why -> Wire.with(shown, "quarantine", Json.string(why))).orElse(shown);
     }
 
     private static Json both(Wire wire, Record row, Record beside) {

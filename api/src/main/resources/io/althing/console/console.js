@@ -181,13 +181,6 @@ function offerRegions({regions, unserved}) {
   }));
 }
 
-// Undefined for all regions, so that the node leaves out one that has become absent.
-function chosenRegions() {
-  const boxes = [...dialog.querySelectorAll('#ask-regions input')];
-  const chosen = boxes.filter(box => box.checked).map(box => box.value);
-  return !boxes.length || ('everywhere' in pressed.dataset && chosen.length === boxes.length) ? undefined : chosen;
-}
-
 // browsers have crypto.randomUUID only over HTTPS and on localhost
 function newKey() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
@@ -210,7 +203,7 @@ async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const ok = dialog.querySelector('#ask-ok');
   const {field, post, seen, method = 'POST'} = pressed.dataset;
-  const regions = chosenRegions();
+  const regions = pressed.dataset.regions && [...dialog.querySelectorAll('#ask-regions :checked')].map(box => box.value);
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});

@@ -2,6 +2,7 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.catalog.VersionEntries;
 import io.althing.history.Happened;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
@@ -54,9 +55,11 @@ class ModelPageTest {
     @Test
     void whoever_rolls_out_a_quarantined_version_is_told_that_a_reason_overrides_the_quarantine() {
         town.live(Town.V2);
-        assertThat(page().trial(town.stored(Town.V2))).doesNotContain("quarantined");
+        assertThat(page().trial(new VersionEntries(town.state()).of(town.stored(Town.V2))))
+                .doesNotContain("quarantined");
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
-        assertThat(page().trial(town.stored(Town.V2))).contains("It is quarantined", "with a reason");
+        assertThat(page().trial(new VersionEntries(town.state()).of(town.stored(Town.V2))))
+                .contains("It is quarantined", "with a reason");
     }
 
     @Test

@@ -246,4 +246,22 @@ class VersionsPageTest {
             return answer.body();
         }
     }
+
+    @Test
+    void a_segments_copy_shows_the_quarantine_of_its_files() {
+        var pro = new ModelName("digits.pro");
+        region.propose(Town.ADMIN, new Command.CreateModel(pro, "", "olga"));
+        region.propose(Town.ADMIN, new CatalogCommand.CreateSegment(Town.DIGITS, "pro", "plan", List.of("pro")));
+        Command.RegisterVersion original = Town.version(Town.V3);
+        region.propose(Town.ADMIN, new CatalogCommand.AddVersion(pro, Optional.of(Town.V3), "", original.artifacts(),
+                original.ioSchema(), Lineage.unknown(), new TreeMap<>(), Origin.NONE, List.of()));
+        Moves.register(region, Town.V3);
+        region.as(Town.ADMIN).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v3\"}");
+        region.as(Town.ADMIN).post("/v1/models/digits/rollback", "{\"version\": \"v3\", \"reason\": \"leaks\"}");
+
+        assertThat(region.as(Town.OPERATOR).get("/v1/models/digits.pro/versions/v3").json().getString("quarantine"))
+                .contains("digits v3", "leaks");
+        assertThat(page("/console/models/digits.pro/versions/v3"))
+                .contains("It is quarantined (with digits v3", "without a canary").doesNotContain("Lift quarantine");
+    }
 }

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Creating and deleting segments, and which versions a segment may get. */
-final class Segments {
+public final class Segments {
     /** Of one model: a rollback of it and of all its segments must fit into one audit entry. */
     private static final int MOST = 8;
 
@@ -101,10 +101,23 @@ final class Segments {
                 .or(() -> reason.isBlank() ? quarantined(state, version, main) : Optional.empty()));
     }
 
-    private static Optional<Outcome> quarantined(RegistryState state, ModelVersion copy, ModelName main) {
+    /** Why a rollout of the version needs a reason: its own quarantine or, in a segment, that of its files. */
+    public static Optional<String> quarantine(RegistryState state, ModelVersion version) {
+        return version.quarantine()
+                .or(() -> Segment.heldBy(state, version.model())
+                        .flatMap(segment -> quarantinedOriginal(state, version, segment.model()))
+                        .map(original -> "with " + original.model() + " " + original.version()
+                                + ", whose files it has: " + original.quarantine().orElseThrow()));
+    }
+
+    private static Optional<ModelVersion> quarantinedOriginal(RegistryState state, ModelVersion copy, ModelName main) {
         return Index.Versions.QUARANTINED.of(state, main + "/")
-                .filter(original -> SegmentRollbacks.sameFiles(original, copy))
-                .findFirst().map(original -> DecisionContext.notNow("quarantined", "version '" + copy.version()
+                .filter(original -> SegmentRollbacks.sameFiles(original, copy)).findFirst();
+    }
+
+    private static Optional<Outcome> quarantined(RegistryState state, ModelVersion copy, ModelName main) {
+        return quarantinedOriginal(state, copy, main).map(original -> DecisionContext.notNow("quarantined",
+                "version '" + copy.version()
                         + "' has the files of " + main + " " + original.version() + ", which is quarantined ("
                         + original.quarantine().orElseThrow() + "); give a reason to roll it out"));
     }
