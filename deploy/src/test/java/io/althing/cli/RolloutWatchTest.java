@@ -113,7 +113,7 @@ class RolloutWatchTest {
             Cli.run(said, "rollout", "watch", ID, "-o", "json", "--target", file.toString());
 
             assertThat(said.toString()).containsSubsequence("running", "8.0", "9.0", "aborted", "aborted")
-                    .hasLineCount(4);
+                    .hasLineCount(5).contains("\"exitCode\":1");
         }
     }
 
