@@ -13,7 +13,7 @@
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
 @if(page.isServed())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/stop" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().stopWords()}" disabled="${!page.recall().allowed()}">Stop serving</button>@endif</div>
-@if(!page.recall().allowed())<p class="note">A rollout, a rollback or a stop needs the role operator for this model in at least one region.</p>@endif
+@if(!page.recall().allowed())<p class="note">A rollout, a rollback or a stop needs the role operator for this model@if(page.segments().held().isPresent()) and its main model@endif in at least one region.</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
 @endif

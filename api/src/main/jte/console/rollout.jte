@@ -15,7 +15,7 @@
 @for(var action : page.actions())
 <button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
-<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body(rollout.version())}" data-what="${page.recall().words(rollout.version())}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
+@if(page.recall().isPresent())<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().words(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>@else<p class="note">Its version was renamed or deleted.</p>@endif
 </div>
 @for(String words : page.whoMay())<p class="note">${words}</p>@endfor
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>@template.console.journey(journey = page.journey())

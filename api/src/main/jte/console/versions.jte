@@ -27,7 +27,7 @@
 <tr><th scope="row">State</th>@for(var column : columns)<td>@template.console.readiness(entry = column.entry())
 @if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region yet" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif
 @template.console.versionButtons(page = page.parent(), entry = column.entry())
-@if(!page.layout().registers())<div class="note">Rollouts and rollbacks need the role operator for ${model}.</div>@endif</td>@endfor</tr>
+@if(!page.parent().recall().allowed())<div class="note">Rollouts and rollbacks need the role operator for ${model}@if(page.parent().segments().held().isPresent()) and its main model@endif.</div>@endif</td>@endfor</tr>
 <tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${!column.formerly().isEmpty() ? "none under this name" : column.registered().isPresent() ? "none" : "–"}@endif
 @for(var rollout : column.rollouts())<div class="attempt"><a href="/console/rollouts/${rollout.id().value()}">${Words.of(rollout.state())}</a>
 <div class="note">${rollout.why()}</div><div class="note">requested by ${rollout.requestedBy()}, @template.console.time(at = rollout.requestedAt())</div></div>@endfor

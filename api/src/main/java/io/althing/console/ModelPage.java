@@ -162,6 +162,9 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
                         ? ""
                         : "A region that does not serve this model gives "
                                 + version.version().version() + " to all its users at once, without a canary. ")
+                + (regions.away().isEmpty()
+                        ? ""
+                        : "Absent or on hold, and left out: " + String.join(", ", regions.away()) + ". ")
                 + version.quarantine()
                         .map(why -> "It is quarantined (" + why + "); with a reason it is rolled out all the same.")
                         .orElse("");

@@ -39,8 +39,12 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         state.all(Table.TARGETS, model + "/").stream().flatMap(target -> target.stable().stream())
                 .forEach(version -> state.get(Table.VERSIONS, Table.key(model, version))
                         .flatMap(row -> row.lineage().base()).ifPresent(base -> bases.put(version, base)));
-        return new Recall(layout.has(Actor.Role.OPERATOR) && limits.stream().allMatch(own -> own.include(model))
-                && (named.isEmpty() || !present.isEmpty()), present, Segment.heldBy(state, model).map(Segment::model),
+        return new Recall(
+                layout.has(Actor.Role.OPERATOR)
+                        && limits.stream()
+                                .allMatch(own -> own.include(model) && own.include(Segment.mainModel(state, model)))
+                        && (named.isEmpty() || !present.isEmpty()),
+                present, Segment.heldBy(state, model).map(Segment::model),
                 !Segment.of(state, model).isEmpty(), bases);
     }
 

@@ -14,11 +14,13 @@ import java.util.List;
  * The regions that "Roll out" offers the reader.
  *
  * @param unserved those of them that serve nothing of the model
+ * @param away the cluster's regions that are absent or on hold
  */
-public record RegionChoice(List<String> offered, List<String> unserved) {
+public record RegionChoice(List<String> offered, List<String> unserved, List<String> away) {
     public RegionChoice {
         offered = List.copyOf(offered);
         unserved = List.copyOf(unserved);
+        away = List.copyOf(away);
     }
 
     static RegionChoice of(RegistryState state, ModelName model, PageLayout layout) {
@@ -26,15 +28,17 @@ public record RegionChoice(List<String> offered, List<String> unserved) {
         List<Region> present = state.all(Table.REGIONS, "").stream()
                 .filter(region -> !region.absent() && !region.paused()).map(RegionRecord::region).toList();
         List<Region> ofMain = Segment.heldBy(state, model).map(segment -> serving(state, segment.model()))
-                .orElse(List.of());
+                .orElse(present);
         List<Region> offered = present.stream()
                 .filter(region -> (own.isEmpty() || own.contains(region))
-                        && (ofMain.isEmpty() || ofMain.contains(region)))
+                        && ofMain.contains(region))
                 .toList();
         List<Region> served = serving(state, model);
         return new RegionChoice(offered.stream().map(Region::value).toList(),
                 offered.stream().filter(region -> !served.contains(region)).map(Region::value)
-                        .toList());
+                        .toList(),
+                state.all(Table.REGIONS, "").stream().map(RegionRecord::region)
+                        .filter(region -> !present.contains(region)).map(Region::value).toList());
     }
 
     private static List<Region> serving(RegistryState state, ModelName model) {

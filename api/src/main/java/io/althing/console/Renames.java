@@ -47,8 +47,12 @@ record Renames(LogWalk log) {
         EntryFilter ofVersion = ofModel.with(EntryField.VERSION, version);
         return latest(Stream.of(
                 last(Event.VersionRenamed.class, ofVersion, Optional.empty(),
+                        event -> true),
+                last(Event.VersionRegistered.class, ofVersion, Optional.empty(),
                         event -> event.version().value().equals(version)),
                 last(Event.VersionDeleted.class, ofVersion, Optional.empty(), event -> true)))
+                .filter(found -> found.event() instanceof Event.VersionDeleted
+                        || (found.event() instanceof Event.VersionRenamed e && e.version().value().equals(version)))
                 .or(() -> latest(Stream.of(
                         last(Event.ModelRenamed.class, ofModel, Optional.empty(),
                                 event -> event.model().value().equals(model)),

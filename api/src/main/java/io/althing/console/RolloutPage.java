@@ -26,12 +26,13 @@ import java.util.stream.Stream;
 /**
  * One rollout: where it stands in each region and why, what the analyses say, the votes, and its story.
  *
+ * @param recall empty once its version is renamed or deleted
  * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
  * @param ballots its rollback votes, the newest first
  * @param approvers the roles whose approval it waits for
  * @param waivable the regions that a person can let go on without a result of their analysis
  */
-public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boolean approvable,
+public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey journey, boolean approvable,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Shares> shares, List<StoryLine> story) {
@@ -102,7 +103,7 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
             notes.add("Steering this rollout needs the role operator for " + rollout.model() + " in "
                     + rollout.scope().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
         }
-        if (!recall.allowed()) {
+        if (!recall.map(Recall::allowed).orElse(true)) {
             notes.add("A rollback needs the role operator for " + rollout.model() + " in at least one region.");
         }
         return notes;
@@ -140,7 +141,8 @@ public record RolloutPage(PageLayout layout, Recall recall, Journey journey, boo
     static Optional<RolloutPage> of(RegistryState state, RolloutId id, PageLayout layout) {
         Clock now = StepGates.clock(state, Instant.now());
         return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(layout.about(rollout.model()),
-                Recall.of(state, rollout.model(), layout),
+                state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                        .map(version -> Recall.of(state, rollout.model(), layout)),
                 Journey.of(state, rollout, now), rollout.state() == Rollout.State.AWAITING_APPROVAL
                         && layout.reaches(rollout)
                         && Approvals.wanted(state, rollout).stream().anyMatch(layout.actor()::has)

@@ -199,6 +199,17 @@ async function unseenQuarantine(button, body) {
   return now.quarantine && !shown.includes(now.quarantine) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
 }
 
+// A region that has stopped serving the model since the page was made has nothing to compare a canary with.
+async function unseenStop(button, body) {
+  if (button.dataset.post !== '/v1/rollouts') return undefined;
+  const {model, version, regions} = JSON.parse(body);
+  const stopped = (await read(`/v1/models/${model}/serving?consistency=local`))?.items?.filter(target => !target.stable).map(target => target.region)
+    .filter(region => regions.includes(region) && !button.dataset.unserved?.split(' ').includes(region));
+  const shown = dialog.querySelector('#ask-what').textContent;
+  const news = `By now ${model} is not served in ${stopped?.join(', ')}, so all users there get ${version} at once, without a canary.`;
+  return stopped?.length && !shown.includes(news) ? `${shown} ${news}` : undefined;
+}
+
 async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const ok = dialog.querySelector('#ask-ok');
@@ -213,7 +224,7 @@ async function send() {
   ok.disabled = true;
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = await unseenQuarantine(pressed, body);
+  const news = await unseenQuarantine(pressed, body) ?? await unseenStop(pressed, body);
   // nothing is sent yet, so Cancel still counts
   if (starts && (!dialog.open || sent !== request)) return;
   if (news) {

@@ -111,7 +111,8 @@ class RollOutDialogTest {
     void the_request_names_the_regions_that_stay_ticked() throws Exception {
         browser.type("#ask-words", "");
         browser.value("""
-                window.fetch = (to, how) => new Promise(() => window.body ??= how.body);
+                const plain = fetch;
+                window.fetch = (to, how) => how.body ? new Promise(() => window.body = how.body) : plain(to, how);
                 document.querySelectorAll('#ask-regions input').forEach(box => box.click())""");
         browser.value(CONFIRM);
         browser.await("document.querySelector('#ask-fault').textContent === 'Choose at least one region'");

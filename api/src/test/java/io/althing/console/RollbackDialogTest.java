@@ -346,4 +346,13 @@ class RollbackDialogTest {
         assertThat(browser.text()).contains("segments followed: digits.pro",
                 "Not confirmed yet by ap-south for digits.pro");
     }
+
+    @Test
+    void a_rollout_asks_again_if_the_model_was_stopped_behind_its_dialog() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Roll out");
+        region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"harm\"}");
+        browser.value(CONFIRM);
+        browser.await(ANSWERED);
+        assertThat(browser.text()).contains("By now digits is not served in ap-south, eu-west");
+    }
 }
