@@ -170,14 +170,15 @@ final class Registrations {
         Fields fields = exchange.fields();
         Optional<ModelVersion> original = plan.source().original();
         Lineage known = original.map(ModelVersion::lineage).orElseGet(Lineage::unknown);
+        // a copy comes with its original's tags, and a base is a version of the same model
+        boolean foreign = original.filter(version -> !version.model().equals(plan.model())).isPresent();
         var lineage = new Lineage(known.dataset(), known.trainer().or(file::trainer),
                 original.filter(version -> version.model().equals(plan.model())).map(ModelVersion::version),
                 fields.text("run_id").or(known::run).or(file::run), known.code(), known.parameters(), known.datasets(),
                 tagged(fields, FEATURES, Registrations::dependencies).or(known::features),
                 tagged(fields, COMPONENTS, Registrations::dependencies).or(known::components),
-                tagged(fields, BASE, VersionId::new)
-                        .or(() -> known.base().filter(base -> original.orElseThrow().model().equals(plan.model()))));
-        List<TagText> tags = fields.tags();
+                tagged(fields, BASE, VersionId::new).or(known::base).filter(base -> !foreign));
+        List<TagText> tags = fields.tags().stream().filter(tag -> !(foreign && tag.key().equals(BASE))).toList();
         IoSchema schema = tags.stream().filter(tag -> tag.key().equals(SCHEMA)).findFirst()
                 .map(tag -> schema(exchange.call(), tag.value()))
                 .or(() -> original.map(ModelVersion::ioSchema)).orElse(file.schema());

@@ -146,10 +146,13 @@ public final class FeatureLevel {
     /** From this level on, a version may need components and feature sets, or be a micro-version. Models have segments, and nodes record what they do. */
     public static final int LINEAGE = 23;
 
-    /** From this level on, a freeze can be lifted for a segment while its main model stays frozen. */
-    public static final int SEGMENT_FREEZES = 24;
+    /**
+    * From this level on, a freeze can be lifted for a segment alone. A segment returns to no files that its main model has quarantined, and leaves the
+    * micro-versions that the main model goes back behind. A rollback ends every rollout of a micro-version that continues the version.
+    */
+    public static final int SEGMENT_RULES = 24;
 
-    private static final int OF_BUILD = Math.max(SEGMENT_FREEZES, CommandRules.newest(Command.class));
+    private static final int OF_BUILD = Math.max(SEGMENT_RULES, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -20,6 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises of docs/LINEAGE.md. */
 public class LineageStoryTest {
@@ -204,5 +206,40 @@ public class LineageStoryTest {
         town = Town.old(policy -> policy, policy -> policy);
         assertThat(town.refused(OPERATOR, version(DIGITS, "v4", List.of(CLICKS), List.of(), Optional.empty())).detail())
                 .contains("feature level 23");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 9})
+    void skipped_micro_versions_are_neither_a_segments_canary_nor_its_way_back(int copies) {
+        town = Town.serving(0);
+        TownSegment pro = TownSegment.created(town, "pro").live(V1);
+        town.live(micro("v1.0", V1));
+        for (int i = 1; i <= copies; i++) {
+            micro("v1." + i, V1);
+            VersionId copy = ready(version(pro.model(), "v1." + i, List.of(), List.of(), Optional.empty()));
+            if (i < copies) {
+                pro.live(copy);
+            } else {
+                town.advance(pro.rollout(copy), AP);
+            }
+        }
+        afterRollbackOf("v1.0");
+        assertThat(pro.targets()).containsOnly(copies > 8 ? "nothing" : "v1");
+    }
+
+    @Test
+    void a_rollback_ends_the_next_micro_versions_rollout_before_its_approval() {
+        town.live(micro("v1.1", V1));
+        RolloutId next = town.requests(micro("v1.2", V1));
+        afterRollbackOf("v1.1");
+        assertThat(town.rollout(next).state()).isIn(Rollout.State.ROLLING_BACK, Rollout.State.ROLLED_BACK);
+    }
+
+    @Test
+    void a_rollback_ends_the_next_micro_versions_canary_where_the_version_was_never_served() {
+        town.promote(town.rollout(micro("v1.1", V1), AP), AP);
+        town.advance(town.rollout(micro("v1.2", V1)), US);
+        afterRollbackOf("v1.1");
+        assertThat(town.target(US).words()).isEqualTo("v1");
     }
 }

@@ -200,4 +200,14 @@ class SegmentStoryTest {
         assertThat(town.target(US).stable()).contains(Town.V1);
         assertThat(town.state().get(Table.TARGETS, Table.key(pro.model(), AP)).orElseThrow().stable()).contains(V2);
     }
+
+    @Test
+    void a_segment_returns_to_no_files_that_its_main_model_has_quarantined() {
+        RolloutId failed = town.live(V2);
+        pro.live(Town.V1).live(V2).live(Town.V3);
+        town.does(Town.agent(US), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), failed, US));
+        town.does(OPERATOR,
+                new Command.RollbackModel(pro.model(), Optional.of(Town.V3), Optional.empty(), List.of(AP), "harm"));
+        assertThat(pro.targets()).containsExactly("v1", "v3");
+    }
 }

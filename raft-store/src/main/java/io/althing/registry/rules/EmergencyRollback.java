@@ -177,7 +177,7 @@ final class EmergencyRollback {
         if (to.equals(condemned)) {
             return Optional.of(DecisionContext.invalid("to", to, "is the version to be taken back"));
         }
-        Optional<String> failed = goal.get().quarantine();
+        Optional<String> failed = WayBack.failure(state, goal.get());
         if (failed.isPresent()) {
             return Optional.of(DecisionContext.notNow("quarantined", model + " " + to + " failed (" + failed.get()
                     + "). It comes back only by a new rollout with a reason and approvals: althing rollout start "
@@ -287,6 +287,7 @@ final class EmergencyRollback {
                                         && Reach.regions(reach.stuck()).contains(region)),
                         why));
         targets.forEach(story::add);
+        LaterMicroVersions.end(story, context, command, version, why);
         return story.accepted();
     }
 

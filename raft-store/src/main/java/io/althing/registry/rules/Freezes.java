@@ -100,7 +100,7 @@ final class Freezes {
     }
 
     private static boolean frozenWithMain(DecisionContext context, Freeze freeze, String name) {
-        return context.follows(FeatureLevel.SEGMENT_FREEZES)
+        return context.follows(FeatureLevel.SEGMENT_RULES)
                 && context.state().all(Table.SEGMENTS, "").stream().anyMatch(
                         segment -> among(segment.servedBy().value(), List.of(name))
                                 && among(segment.model().value(), freeze.models())
@@ -165,7 +165,7 @@ final class Freezes {
     private static List<String> covered(RegistryState state, Freeze freeze, Rollout rollout, RegionRollout part) {
         List<String> frozen = Stream.of(Segment.mainModel(state, rollout.model()), rollout.model()).distinct()
                 .filter(model -> freeze.covers(model, part.region())).map(ModelName::value).toList();
-        return frozen.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.SEGMENT_FREEZES
+        return frozen.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.SEGMENT_RULES
                 ? frozen
                 : Stream.of(rollout.model().value()).filter(own -> !among(own, freeze.except())).toList();
     }

@@ -3,7 +3,10 @@ package io.althing.registry.rules;
 import io.althing.registry.Artifact;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
+import io.althing.registry.Dependency;
+import io.althing.registry.Dependents;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +33,9 @@ import java.util.stream.Stream;
 final class SegmentRollbacks {
     /** Files that agents check a version with, and that have no part in its answers. */
     private static final Set<String> REFERENCES = Set.of("reference-profile.json", "reference-answers.json");
+
+    /** All segments' events must fit into the rollback's audit entry. A stop ends any number of ways back at once. */
+    private static final int MOST_COPIES = 8;
 
     private SegmentRollbacks() {}
 
@@ -52,7 +59,11 @@ final class SegmentRollbacks {
                     (same, regions) -> regions.isEmpty() ? without(story.state(), leaving).orElse(null) : regions));
         }
         left.forEach((leaving, regions) -> Segment.of(context.state(), leaving.model())
-                .forEach(segment -> follow(story, context.in(story.state()), segment, leaving, regions)));
+                .forEach(segment -> {
+                    follow(story, context.in(story.state()), segment, leaving, regions);
+                    leaving.version().filter(any -> context.follows(FeatureLevel.SEGMENT_RULES))
+                            .ifPresent(version -> leaveMicroVersions(story, context, segment, version));
+                }));
         return story.accepted();
     }
 
@@ -105,9 +116,45 @@ final class SegmentRollbacks {
                 .stream()
                 .filter(target -> servesSkipped(now.state(), segment, target, original)).map(ServingTarget::region)
                 .toList();
-        if (!behind.isEmpty()) {
+        if (!behind.isEmpty() && !now.follows(FeatureLevel.SEGMENT_RULES)) {
             add(story, now, StopServing.stop(now, new Command.StopServing(segment.servedBy(), behind,
                     "its main model has gone back behind the micro-version that it has")));
+        }
+    }
+
+    /** Where the main model has just gone back behind a base's micro-versions, the segment rolls back all its copies of them. */
+    private static void leaveMicroVersions(PendingEvents story, DecisionContext before, Segment segment,
+            VersionId left) {
+        ModelName main = segment.model();
+        Function<RegistryState, List<Region>> within = state -> EmergencyRollback.served(state, main).stream()
+                .filter(target -> target.stable()
+                        .filter(stable -> stable.equals(left) || Dependencies.continues(state, main, stable, left))
+                        .isPresent())
+                .map(ServingTarget::region).toList();
+        List<Region> still = within.apply(story.state());
+        List<Region> behind = within.apply(before.state()).stream().filter(region -> !still.contains(region)).toList();
+        if (behind.isEmpty()) {
+            return;
+        }
+        VersionId base = Dependencies.base(before.state(), main, left).orElse(left);
+        Set<Set<Sha256>> skipped = Dependents.OF_BASE.of(before.state(), Dependency.on(main, base))
+                .flatMap(micro -> before.state().get(Table.VERSIONS, micro.key()).stream())
+                .map(SegmentRollbacks::digests).collect(Collectors.toSet());
+        List<VersionId> copies = uses(story.state(), segment).filter(use -> behind.contains(use.region()))
+                .map(Use::version).distinct()
+                .filter(own -> before.state().get(Table.VERSIONS, Table.key(segment.servedBy(), own))
+                        .filter(copy -> skipped.contains(digests(copy))).isPresent())
+                .toList();
+        DecisionContext now = before.in(story.state());
+        if (copies.size() > MOST_COPIES) {
+            add(story, now, StopServing.stop(now, new Command.StopServing(segment.servedBy(), behind,
+                    "its main model has gone back behind many micro-versions that it had")));
+            return;
+        }
+        // the oldest first, so that a target changes once
+        for (VersionId copy : copies.reversed()) {
+            add(story, now, EmergencyRollback.rollback(now, new Command.RollbackModel(segment.servedBy(),
+                    Optional.of(copy), Optional.empty(), behind, "its main model has gone back")));
         }
     }
 
@@ -130,10 +177,16 @@ final class SegmentRollbacks {
     private record Use(VersionId version, Region region) {}
 
     private static Stream<Use> copies(RegistryState state, Segment segment, VersionId original) {
+        return uses(state, segment).filter(use -> isCopy(state, segment, use.version(), original));
+    }
+
+    private static Stream<Use> uses(RegistryState state, Segment segment) {
         ModelName own = segment.servedBy();
         Stream<Use> had = EmergencyRollback.served(state, own).stream().flatMap(target -> Stream
                 .concat(WayBack.served(state, target).stream().map(Served::version)
-                        .filter(v -> WayBack.sound(state, own, v)), named(target))
+                        .filter(v -> state.get(Table.VERSIONS, Table.key(own, v))
+                                .filter(row -> row.ready() && row.quarantine().isEmpty()).isPresent()),
+                        named(target))
                 .map(version -> new Use(version, target.region())));
         Stream<Use> moving = Stream.of(Rollbacks.latest(state, own), Succession.beside(state, own))
                 .flatMap(Optional::stream)
@@ -141,7 +194,7 @@ final class SegmentRollbacks {
                         .filter(part -> (EmergencyRollback.runs(rollout) && part.open())
                                 || Rollbacks.leaving(state, own, part))
                         .map(part -> new Use(rollout.version(), part.region())));
-        return Stream.concat(moving, had).filter(use -> isCopy(state, segment, use.version(), original));
+        return Stream.concat(moving, had);
     }
 
     private static Stream<VersionId> named(ServingTarget target) {

@@ -156,8 +156,15 @@ final class WayBack {
     }
 
     static boolean sound(RegistryState state, ModelName model, VersionId version) {
-        return state.get(Table.VERSIONS, Table.key(model, version)).filter(v -> v.ready() && v.quarantine().isEmpty())
-                .isPresent();
+        return state.get(Table.VERSIONS, Table.key(model, version))
+                .filter(v -> v.ready() && failure(state, v).isEmpty()).isPresent();
+    }
+
+    /** The quarantine that keeps regions from returning to the version. */
+    static Optional<String> failure(RegistryState state, ModelVersion version) {
+        return FeatureLevel.agreed(state) < FeatureLevel.SEGMENT_RULES
+                ? version.quarantine()
+                : Segments.quarantine(state, version);
     }
 
     /**

@@ -1,0 +1,52 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.Rollout;
+import io.althing.registry.VersionId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A rollback of a stable version ends the rollouts of micro-versions that continue it, also in regions that had not served it and before approval. */
+final class LaterMicroVersions {
+    private LaterMicroVersions() {}
+
+    /** @param story has the rollback's own events */
+    static void end(PendingEvents story, DecisionContext before, Command.RollbackModel command, VersionId version,
+            String why) {
+        ModelName model = command.model();
+        if (!before.follows(FeatureLevel.SEGMENT_RULES)
+                || EmergencyRollback.in(EmergencyRollback.served(before.state(), model), command.regions())
+                        .stream().noneMatch(target -> target.stable().equals(Optional.of(version)))) {
+            return;
+        }
+        Predicate<Rollout> continues = rollout -> EmergencyRollback.runs(rollout) && !rollout.version().equals(version)
+                && !command.to().equals(Optional.of(rollout.version()))
+                && Dependencies.continues(before.state(), model, rollout.version(), version);
+        Predicate<Region> asked = region -> command.regions().isEmpty() || command.regions().contains(region);
+        Succession.beside(story.state(), model).filter(continues)
+                .ifPresent(rollout -> Succession.leave(story, rollout, asked,
+                        Reasons.becauseOf(before, version, rollout, why)));
+        Rollbacks.latest(story.state(), model).filter(continues)
+                .ifPresent(rollout -> leave(story, rollout, asked, Reasons.becauseOf(before, version, rollout, why)));
+    }
+
+    private static void leave(PendingEvents story, Rollout rollout, Predicate<Region> asked, String why) {
+        List<Region> regions = Rollbacks.parts(story.state(), rollout).stream()
+                .filter(part -> part.open() || part.phase() == RegionRollout.Phase.MONITORING)
+                .map(RegionRollout::region).filter(asked).toList();
+        if (regions.isEmpty()) {
+            return;
+        }
+        EmergencyRollback.displace(story, rollout, regions, why);
+        EmergencyRollback.in(EmergencyRollback.served(story.state(), rollout.model()), regions).stream()
+                .filter(target -> target.canary().filter(canary -> canary.rollout().equals(rollout.id())).isPresent())
+                .forEach(target -> story.add(new Event.TargetChanged(rollout.model(), target.region(), target.stable(),
+                        Optional.empty(), why)));
+    }
+}
