@@ -185,4 +185,15 @@ class RegistrationsTest {
         assertThat(location(olga.version("digits", region.base() + View.FILES + FOLDER + "model.pkl", "")))
                 .endsWith("/digits/1/model.pkl");
     }
+
+    @Test
+    void a_copy_of_a_micro_version_takes_no_base_into_another_model() {
+        String base = ", 'tags': [{'key': 'althing.base', 'value': '1'}]";
+        olga.version("digits", "s3://full", "");
+        olga.version("digits", "s3://micro", base);
+        olga.model("prod", "");
+        olga.version("prod", "models:/digits/2", base);
+        assertThat(rows(Table.VERSIONS)).extracting(version -> version.lineage().base().isPresent())
+                .containsExactly(false, true, false);
+    }
 }
