@@ -319,7 +319,9 @@ class ConsoleTest {
             }
         }, Settings.on("127.0.0.1", 0))) {
             pressRollOut(other);
+            browser.value("const plain = fetch; fetch = (to, how) => (window.posted ||= how.body, plain(to, how)); 0");
             browser.value("document.querySelector('#ask-ok').click()");
+            browser.await("window.posted");
             browser.press("Cancel");
             browser.press("Emergency rollback");
             assertThat(browser.value("document.querySelector('#ask-ok').disabled").asBoolean()).isFalse();

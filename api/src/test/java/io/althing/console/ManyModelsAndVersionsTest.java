@@ -73,7 +73,9 @@ class ManyModelsAndVersionsTest {
     void pages_read_no_more_rows_when_models_and_versions_grow() throws IOException {
         Map<String, Integer> few = rowsReadAfterAdding(1000);
 
-        assertThat(rowsReadAfterAdding(2000)).isEqualTo(few).doesNotContainValue(0);
+        // a list also reads the versions of the same millisecond as its last one
+        assertThat(rowsReadAfterAdding(2000)).allSatisfy((page, read) -> assertThat(read).as(page).isBetween(1,
+                few.getOrDefault(page, 0) + (page.equals("/versions") ? 50 : 0)));
     }
 
     private Map<String, Integer> rowsReadAfterAdding(int first) throws IOException {

@@ -53,6 +53,7 @@ class RollOutDialogTest {
                 window.rollouts = 0;
                 const plain = fetch;
                 window.fetch = (to, how) => to.includes('/versions/') ? %s
+                  : to.includes('/serving') ? Promise.resolve({json: async () => ({})})
                     : to === '/v1/rollouts' ? new Promise(() => rollouts++) : plain(to, how);
                 0""".formatted(answer));
     }
