@@ -242,4 +242,28 @@ public class LineageStoryTest {
         afterRollbackOf("v1.1");
         assertThat(town.target(US).words()).isEqualTo("v1");
     }
+
+    @Test
+    void a_rollback_moves_no_users_onto_a_base_that_a_region_has_to_keep() {
+        town.promote(town.rollout(V2, EU), EU);
+        town.advance(town.rollout(micro("v1.1", V1), AP), AP);
+        afterRollbackOf("v1");
+        assertThat(town.target(AP).canary()).isPresent();
+    }
+
+    @Test
+    void late_harm_of_a_micro_version_takes_the_region_out_of_the_next_ones_rollout() {
+        RolloutId harmful = town.live(micro("v1.1", V1));
+        town.advance(town.rollout(micro("v1.2", V1)), AP);
+        town.does(Town.agent(AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), harmful, AP));
+        assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
+
+    @Test
+    void an_aborted_rollout_of_the_base_leaves_it_the_way_back() {
+        town.live(micro("v1.1", V1));
+        town.live(micro("v1.2", V1));
+        town.does(OPERATOR, new Command.AbortRollout(town.requests(V1), "too slow"));
+        assertThat(afterRollbackOf("v1.2")).isEqualTo("v1");
+    }
 }

@@ -75,13 +75,16 @@ final class LateVerdict {
         story.add(new Event.RegionRolledBack(rollout.id(), region, false, false, check, why));
         Optional<Rollout> next = Rollbacks.running(story.state(), model).filter(r -> !r.id().equals(rollout.id()))
                 .filter(r -> r.state() != Rollout.State.AWAITING_APPROVAL || !context.follows(FeatureLevel.REACH));
-        next.filter(r -> goal.isEmpty() || goal.equals(Optional.of(r.version()))
+        boolean continued = context.follows(FeatureLevel.SEGMENT_RULES) && next.filter(r -> !r.version().equals(version)
+                && Dependencies.continues(context.state(), model, r.version(), version)).isPresent();
+        next.filter(r -> continued || goal.isEmpty() || goal.equals(Optional.of(r.version()))
                 || (context.follows(FeatureLevel.REGIONAL_ROLLBACK) && r.version().equals(version)
                         && !trustsEveryRegion(story, r)))
                 .ifPresent(r -> EmergencyRollback.displace(story, r, List.of(region),
                         Reasons.becauseOf(context, version, r, why)));
         story.add(new Event.TargetChanged(model, region, goal,
-                target.canary().filter(c -> goal.isPresent() && !goal.equals(Optional.of(c.version()))), why));
+                target.canary().filter(c -> !continued && goal.isPresent() && !goal.equals(Optional.of(c.version()))),
+                why));
         next.ifPresent(r -> next(story, r, version, why));
         if (rollout.state().analysed()) {
             pause(story, rollout, why);

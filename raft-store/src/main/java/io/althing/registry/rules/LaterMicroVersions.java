@@ -7,12 +7,13 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
+import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** A rollback of a stable version ends the rollouts of micro-versions that continue it, also in regions that had not served it and before approval. */
+/** A rollback of a served version ends the rollouts of micro-versions that continue it, also in regions that had not served it and before approval. */
 final class LaterMicroVersions {
     private LaterMicroVersions() {}
 
@@ -22,7 +23,7 @@ final class LaterMicroVersions {
         ModelName model = command.model();
         if (!before.follows(FeatureLevel.SEGMENT_RULES)
                 || EmergencyRollback.in(EmergencyRollback.served(before.state(), model), command.regions())
-                        .stream().noneMatch(target -> target.stable().equals(Optional.of(version)))) {
+                        .stream().noneMatch(target -> target.names(version))) {
             return;
         }
         Predicate<Rollout> continues = rollout -> EmergencyRollback.runs(rollout) && !rollout.version().equals(version)
@@ -32,8 +33,12 @@ final class LaterMicroVersions {
         Succession.beside(story.state(), model).filter(continues)
                 .ifPresent(rollout -> Succession.leave(story, rollout, asked,
                         Reasons.becauseOf(before, version, rollout, why)));
+        // where the version stays for want of another, the canary's users would go to it
+        Predicate<Region> rid = region -> story.state().get(Table.TARGETS, Table.key(model, region))
+                .filter(target -> target.names(version)).isEmpty();
         Rollbacks.latest(story.state(), model).filter(continues)
-                .ifPresent(rollout -> leave(story, rollout, asked, Reasons.becauseOf(before, version, rollout, why)));
+                .ifPresent(rollout -> leave(story, rollout, asked.and(rid),
+                        Reasons.becauseOf(before, version, rollout, why)));
     }
 
     private static void leave(PendingEvents story, Rollout rollout, Predicate<Region> asked, String why) {

@@ -142,6 +142,7 @@ final class SegmentRollbacks {
                 .map(SegmentRollbacks::digests).collect(Collectors.toSet());
         List<VersionId> copies = uses(story.state(), segment).filter(use -> behind.contains(use.region()))
                 .map(Use::version).distinct()
+                .filter(own -> !isCopy(before.state(), segment, own, base))
                 .filter(own -> before.state().get(Table.VERSIONS, Table.key(segment.servedBy(), own))
                         .filter(copy -> skipped.contains(digests(copy))).isPresent())
                 .toList();

@@ -148,11 +148,18 @@ final class WayBack {
                 .filter(s -> !s.retired()).sorted(Comparator.comparingLong(Served::lastIndex).reversed()).toList();
     }
 
-    /** Whether the region has a way back from what it serves that is not that version. */
+    /** Whether the region has a way back from what it serves that is not that version. Nothing replaces a micro-version's base. */
     static boolean besides(RegistryState state, ModelName model, Region region, VersionId version) {
         return state.get(Table.TARGETS, Table.key(model, region)).stream()
                 .flatMap(t -> served(state, t).stream().map(Served::version).filter(v -> !t.names(v)))
-                .anyMatch(v -> !v.equals(version) && sound(state, model, v));
+                .anyMatch(v -> !v.equals(version) && sound(state, model, v))
+                && !isBaseOfServed(state, model, region, version);
+    }
+
+    private static boolean isBaseOfServed(RegistryState state, ModelName model, Region region, VersionId version) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.SEGMENT_RULES
+                && state.get(Table.TARGETS, Table.key(model, region)).flatMap(ServingTarget::stable)
+                        .flatMap(stable -> Dependencies.base(state, model, stable)).equals(Optional.of(version));
     }
 
     static boolean sound(RegistryState state, ModelName model, VersionId version) {
