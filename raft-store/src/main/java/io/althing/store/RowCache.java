@@ -8,7 +8,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rows that several batches have read lately, decoded and as stored, present or known to be absent. One thread; the least recently used go first.
+ * Rows that were read lately, decoded and as stored, present or known to be absent. Once it is full, it takes only those that several batches read.
+ * One thread; the least recently used go first.
  */
 final class RowCache {
     /** Encoded; what is decoded takes several times as much. */
@@ -59,7 +60,7 @@ final class RowCache {
         }
         Optional<byte[]> loaded = load.get();
         Row row = new Row(loaded.map(decode), loaded);
-        if (repeats.again(slot)) {
+        if (bytes + row.size() <= MOST_BYTES || repeats.again(slot)) {
             keep(slot, row);
         }
         return row;
