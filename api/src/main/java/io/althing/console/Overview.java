@@ -5,6 +5,7 @@ import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
 import io.althing.registry.Freeze;
+import io.althing.registry.Index;
 import io.althing.registry.Leftover;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -18,7 +19,6 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.TableScan;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.Leftovers;
@@ -99,8 +99,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 .forEach(target -> need(state, target, past).ifPresent(needs::add));
         state.all(Table.TARGETS, "").forEach(target -> Dependencies.unmet(state, target)
                 .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
-        // only a rollout leads to a quarantine
-        TableScan.keys(state, Table.LATEST_ROLLOUTS, "", Optional.empty())
+        Index.Versions.QUARANTINED.models(state)
                 .flatMap(model -> state.all(Table.ALIASES, model + "/").stream())
                 .forEach(alias -> need(state, alias).ifPresent(needs::add));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
@@ -202,10 +201,10 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         };
     }
 
-    /** Whoever sets an alias after the quarantine means it. */
+    /** Whoever sets an alias after the quarantine means it. A rename gives both the same revision. */
     private static Optional<Need> need(RegistryState state, Alias alias) {
         return state.get(Table.VERSIONS, Table.key(alias.model(), alias.version()))
-                .filter(version -> version.quarantine().isPresent() && alias.revision() < version.revision())
+                .filter(version -> version.quarantine().isPresent() && alias.revision() <= version.revision())
                 .map(version -> new Need("the alias " + alias.name() + " still points to " + alias.model() + " "
                         + alias.version() + ", which is quarantined. To move or keep it: althing alias set "
                         + alias.model() + " " + alias.name() + " VERSION", "/console/models/" + alias.model()));

@@ -3,7 +3,9 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.AliasName;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
+import io.althing.registry.ModelName;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
 import java.util.List;
@@ -79,6 +81,20 @@ class OverviewFaultsTest extends OverviewSetUp {
 
         town.doesAt(Town.OPERATOR, town.state().all(Table.ALIASES, "").getFirst().revision(), production);
         assertThat(needs()).isEmpty();
+    }
+
+    @Test
+    void a_rename_does_not_hide_the_alias_of_a_quarantined_version() {
+        town.live(Town.V2);
+        town.doesAt(Town.OPERATOR, 0, new Command.MoveAlias(Town.DIGITS, new AliasName("production"), Town.V2));
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        town.live(Town.V3);
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "a new name"));
+        town.confirmAll();
+        town.does(Town.ADMIN, new CatalogCommand.RenameModel(Town.DIGITS, new ModelName("numbers"), Optional.empty()));
+
+        assertThat(needs()).singleElement().asString().contains("the alias production still points to numbers v2");
     }
 
     private void firstVersionDoesNotLoad() {

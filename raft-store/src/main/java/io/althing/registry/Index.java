@@ -64,7 +64,16 @@ public final class Index {
             return rows(state, prefix, Optional.empty()).map(Row::value);
         }
 
-        /** The same with their keys, after a key. */
+        /** The models that have one. */
+        public Stream<ModelName> models(RegistryState state) {
+            Stream<ModelName> each = complete(state)
+                    ? TableScan.keys(state, Table.INDEX, place(), Optional.empty())
+                            .map(key -> new ModelName(key.split("/", -1)[1]))
+                    : of(state, "").map(ModelVersion::model);
+            return each.distinct();
+        }
+
+        /** Those under a prefix with their keys, after a key. */
         public Stream<Row<ModelVersion>> rows(RegistryState state, String prefix, Optional<String> after) {
             Stream<Row<ModelVersion>> rows = complete(state)
                     ? TableScan.rows(state, Table.INDEX, place() + prefix, after.map(key -> place() + key))
