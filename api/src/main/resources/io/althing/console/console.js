@@ -388,11 +388,13 @@ async function unconfirmed(model, awaited) {
 
 // Of the server errors, only the node's own 503 and 507 promise that nothing was changed.
 function leavesOpen(answer, said) {
+  if (said?.rule === 'removed-since') return false;
   return !answer || answer.ok || (answer.status >= 500 && !(said?.detail && [503, 507].includes(answer.status)));
 }
 
 // A refusal speaks for its own try only, not for an unsettled one before it.
 function failure(answer, said, unsettled) {
+  if (said?.rule === 'removed-since') return said.detail;
   if (answer?.ok) return 'The answer is not one of this node, so this may not have been done. If a proxy wants you to sign in, do so in another tab; then press the button once more';
   const doubt = 'may have taken effect, or may still take effect, even if you cancel';
   if (leavesOpen(answer, said)) {

@@ -37,6 +37,10 @@ async function change(method, path, body, condition) {
     unsettled = {};
     return said;
   }
+  if (said?.rule === 'removed-since') {
+    unsettled = {};
+    throw refusal(status, said);
+  }
   if (!(status >= 400) || (status >= 500 && !(said?.detail && [503, 507].includes(status)))) {
     unsettled.open ||= unsettled.key;
     throw new Error(`${said?.detail ?? 'This node gave no answer'}. The change ${DOUBT}. ${AGAIN}; it takes effect only once`);

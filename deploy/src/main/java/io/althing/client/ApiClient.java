@@ -160,7 +160,7 @@ public final class ApiClient {
     }
 
     static boolean othersMayDoBetter(ApiResponse answer) {
-        return UNAVAILABLE.contains(answer.status()) || answer.errorOfProxy();
+        return (UNAVAILABLE.contains(answer.status()) && !answer.problem().removedSince()) || answer.errorOfProxy();
     }
 
     /** A client that asks these places in this order. */
@@ -263,7 +263,7 @@ public final class ApiClient {
                 unheard = UNHEARD.contains(answer.status()) || othersMayDoBetter(answer);
                 return answer.orThrow();
             } catch (UserError e) {
-                if (e.exitCode() == ExitCode.OUTCOME_UNKNOWN) {
+                if (ApiProblemException.worthRepeating(e)) {
                     unknown = Optional.of(e instanceof ApiProblemException said ? said.toPerson(call) : e);
                 } else if (e.exitCode() != ExitCode.UNREACHABLE && !(unknown.isPresent() && unheard)) {
                     throw e;

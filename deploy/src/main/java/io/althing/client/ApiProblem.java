@@ -29,7 +29,12 @@ public record ApiProblem(int status, String type, String title, String detail, S
 
     /** Whether the change may or may not have been made. */
     public boolean outcomeUnknown() {
-        return NO_ANSWER.contains(status) || OUTCOME_UNKNOWN.equals(type);
+        return !removedSince() && (NO_ANSWER.contains(status) || OUTCOME_UNKNOWN.equals(type));
+    }
+
+    /** Whether the change was made, and its result cannot be shown because somebody has removed it. Asking again does not help. */
+    boolean removedSince() {
+        return rule.equals("removed-since");
     }
 
     ApiProblem saying(String otherDetail) {
@@ -52,7 +57,7 @@ public record ApiProblem(int status, String type, String title, String detail, S
 
     /** Whether a node or proxy is busy or out of order, which says nothing about what was asked. */
     public boolean temporary() {
-        return status == 408 || status == 429 || status >= 500;
+        return status == 408 || status == 429 || (status >= 500 && !removedSince());
     }
 
     /** One or two lines for a person. */

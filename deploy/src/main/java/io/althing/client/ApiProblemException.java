@@ -17,10 +17,15 @@ public final class ApiProblemException extends UserError {
     }
 
     private static int exitCode(ApiProblem problem) {
-        if (problem.outcomeUnknown()) {
+        if (problem.outcomeUnknown() || problem.removedSince()) {
             return ExitCode.OUTCOME_UNKNOWN;
         }
         return problem.unavailable() ? ExitCode.UNREACHABLE : ExitCode.REFUSED;
+    }
+
+    static boolean worthRepeating(UserError error) {
+        return error.exitCode() == ExitCode.OUTCOME_UNKNOWN
+                && !(error instanceof ApiProblemException said && said.problem.removedSince());
     }
 
     /** This problem worded for a person, who cannot repeat the request under its key. */
