@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -49,7 +50,7 @@ public final class ArtifactStore {
 
     private final Path directory;
     private final Limits limits;
-    private volatile Consumer<Sha256> onSwept = digest -> {};
+    private volatile BiConsumer<Sha256, Optional<String>> onSwept = (digest, caller) -> {};
     private final Incoming incoming;
     private volatile Optional<BucketTier> tier = Optional.empty();
     private final LongSupplier freeBytes;
@@ -232,15 +233,15 @@ public final class ArtifactStore {
      * @throws IOException if a file cannot be deleted; the others are
      */
     public long sweep(Set<Sha256> named, Instant since) throws IOException {
+        return sweep(named, since, Optional.empty());
+    }
+
+    long sweep(Set<Sha256> named, Instant since, Optional<String> caller) throws IOException {
         long freed = 0;
         List<IOException> failed = new ArrayList<>();
         for (Sha256 digest : unnamed(named)) {
             try {
-                long bytes = deleteIfOld(digest, since);
-                freed += bytes;
-                if (bytes > 0) {
-                    onSwept.accept(digest);
-                }
+                freed += deleteIfOld(digest, since, caller);
             } catch (IOException e) {
                 failed.add(e);
             }
@@ -252,8 +253,8 @@ public final class ArtifactStore {
         return freed;
     }
 
-    /** The listener is told of each artifact that {@link #sweep} deletes. */
-    public void onSwept(Consumer<Sha256> listener) {
+    /** The listener is told of each artifact that {@link #sweep} deletes, and who asked for that. */
+    public void onSwept(BiConsumer<Sha256, Optional<String>> listener) {
         onSwept = listener;
     }
 
@@ -276,8 +277,9 @@ public final class ArtifactStore {
         return size(digest).orElse(0L) + damaged(digest).toFile().length();
     }
 
-    private synchronized long deleteIfOld(Sha256 digest, Instant since) throws IOException {
-        if (!isOld(digest, since)) {
+    private synchronized long deleteIfOld(Sha256 digest, Instant since, Optional<String> caller) throws IOException {
+        if (!isOld(digest, since) || (size(digest).isEmpty() && !Files.exists(damaged(digest))
+                && !Files.exists(file(digest, BucketTier.MOVED)))) {
             return 0;
         }
         long size = bytes(digest);
@@ -287,6 +289,7 @@ public final class ArtifactStore {
             Files.move(file(digest, BucketTier.MOVED), file(digest, BucketTier.DROPPED),
                     StandardCopyOption.REPLACE_EXISTING);
         }
+        onSwept.accept(digest, caller);
         return size;
     }
 

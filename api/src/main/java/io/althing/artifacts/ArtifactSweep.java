@@ -55,7 +55,7 @@ public final class ArtifactSweep implements Runnable {
     @Override
     public void run() {
         try {
-            long freed = sweep().freedBytes();
+            long freed = sweep(Optional.empty()).freedBytes();
             if (freed > 0) {
                 LOG.info("deleted {} bytes of artifacts that this region need not keep",
                         freed);
@@ -83,7 +83,7 @@ public final class ArtifactSweep implements Runnable {
     }
 
     /** Blocks, and needs a quorum. */
-    public Result sweep() throws IOException {
+    public Result sweep(Optional<String> caller) throws IOException {
         Instant now = clock.instant();
         List<Forgotten> forgotten = new ArrayList<>();
         for (ModelVersion version : read(
@@ -94,7 +94,8 @@ public final class ArtifactSweep implements Runnable {
         }
         Set<Sha256> named = read(
                 state -> KeptVersions.digests(state, reporter.region(), now).collect(Collectors.toSet()));
-        return new Result(forgotten, artifacts.sweep(named, now.minus(GRACE)), artifacts.sweepable(named, Instant.MAX));
+        return new Result(forgotten, artifacts.sweep(named, now.minus(GRACE), caller),
+                artifacts.sweepable(named, Instant.MAX));
     }
 
     /** What {@link #sweep} would do, under the region's policies or under one rule for all models. Changes nothing. */

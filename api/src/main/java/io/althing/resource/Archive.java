@@ -34,5 +34,5 @@ public interface Archive {
      * @return bundles moved, and why no more
      * @throws IOException if the cold store fails, or there is none; what was moved before stays moved
      */
-    AuditArchive.Moved move(long keep, int most) throws IOException;
+    AuditArchive.Moved move(long keep, int most, String caller) throws IOException;
 }

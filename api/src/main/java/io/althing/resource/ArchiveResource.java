@@ -43,17 +43,18 @@ final class ArchiveResource implements Resource {
         Wanted wanted = call.body(Wanted.class);
         long keep = within("keep", wanted.keep().orElse(store.keep()), Long.MAX_VALUE);
         int most = (int) within("bundles", wanted.bundles().orElse(MOST), MOST);
-        return call.confirmCaller().compose(caller -> call.aside(() -> moved(keep, most))).map(moved -> {
-            Map<String, Json> fields = standing();
-            fields.put("movedBundles", Json.number(moved.bundles()));
-            fields.put("stoppedBecause", Json.string(moved.end().why()));
-            return Answer.ok(Json.object(fields));
-        });
+        return call.confirmCaller().compose(caller -> call.aside(() -> moved(keep, most, call.actor().id())))
+                .map(moved -> {
+                    Map<String, Json> fields = standing();
+                    fields.put("movedBundles", Json.number(moved.bundles()));
+                    fields.put("stoppedBecause", Json.string(moved.end().why()));
+                    return Answer.ok(Json.object(fields));
+                });
     }
 
-    private AuditArchive.Moved moved(long keep, int most) {
+    private AuditArchive.Moved moved(long keep, int most, String caller) {
         try {
-            return archive.move(keep, most);
+            return archive.move(keep, most, caller);
         } catch (IOException e) {
             throw Problem.of("cold-store", 503, String.valueOf(e.getMessage())).asException();
         }

@@ -43,7 +43,8 @@ final class StorageResource implements Resource {
         routes.plain(HttpMethod.GET, PRUNE, call -> slowly(call, () -> sweep.preview(rule(call))));
         routes.plain(HttpMethod.POST, PRUNE, call -> {
             call.requireAdmin();
-            return call.confirmCaller().compose(confirmed -> slowly(call, sweep::sweep));
+            return call.confirmCaller()
+                    .compose(confirmed -> slowly(call, () -> sweep.sweep(Optional.of(call.actor().id()))));
         });
     }
 

@@ -17,7 +17,9 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -110,6 +112,18 @@ class ArtifactStoreTest {
         open();
         assertThat(filesOnDisk()).isZero();
         assertThat(store.find(DIGEST)).isEmpty();
+    }
+
+    @Test
+    void the_deletion_of_an_empty_file_is_reported_with_its_caller() throws IOException {
+        Sha256 empty = Blob.of(new byte[0]).digest();
+        put(empty, new byte[0]);
+        List<String> told = new ArrayList<>();
+        store.onSwept((digest, caller) -> told.add(digest + " " + caller.orElseThrow()));
+
+        store.sweep(Set.of(), Instant.now().plusSeconds(3600), Optional.of("adam"));
+
+        assertThat(told).containsExactly(empty + " adam");
     }
 
     @Test

@@ -23,7 +23,7 @@ final class LoneArchive implements Archive {
     }
 
     @Override
-    public AuditArchive.Moved move(long keep, int most) {
+    public AuditArchive.Moved move(long keep, int most, String caller) {
         int moved = (int) Math.min(most, (audit.size() - keep - cold) / Tile.FULL);
         cold += (long) moved * Tile.FULL;
         return new AuditArchive.Moved(moved, AuditArchive.End.KEPT);

@@ -76,7 +76,7 @@ final class ArchiveWatch implements Archive, AutoCloseable {
             LOG.warn("audit entries could not be moved to the cold store, trying again in a minute: {}",
                     e.toString());
         }
-        noteMoved(before);
+        noteMoved(before, Optional.empty());
     }
 
     @Override
@@ -86,19 +86,19 @@ final class ArchiveWatch implements Archive, AutoCloseable {
     }
 
     @Override
-    public synchronized AuditArchive.Moved move(long keep, int most) throws IOException {
+    public synchronized AuditArchive.Moved move(long keep, int most, String caller) throws IOException {
         long before = store.coldEntries();
         try {
             return archive().move(keep, most);
         } finally {
-            noteMoved(before);
+            noteMoved(before, Optional.of(caller));
         }
     }
 
-    private void noteMoved(long before) {
+    private void noteMoved(long before, Optional<String> caller) {
         long after = store.coldEntries();
         if (after > before) {
-            activity.note(Activity.Kind.ENTRIES_ARCHIVED, Optional.empty(), before + " to " + (after - 1));
+            activity.note(Activity.Kind.ENTRIES_ARCHIVED, caller, before + " to " + (after - 1));
         }
     }
 

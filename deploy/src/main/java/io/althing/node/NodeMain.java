@@ -194,7 +194,7 @@ public final class NodeMain implements AutoCloseable {
         var ids = new Ulids(clock, new SecureRandom());
         var activity = new ActivityLog(store, new NodeId(config.node()), region, clock, ids);
         closeStack.push(new ActivityWatch(raft, activity, checks));
-        artifacts.onSwept(digest -> activity.note(Activity.Kind.ARTIFACT_DELETED, Optional.empty(), digest.value()));
+        artifacts.onSwept((digest, caller) -> activity.note(Activity.Kind.ARTIFACT_DELETED, caller, digest.value()));
         closeStack.push(new ArtifactReplicator(store, artifacts, reporter, ArtifactReplicator.Plan.from(peers)));
         checks.every(ArtifactSweep.EVERY, "artifacts that nobody needs",
                 new ArtifactSweep(store, artifacts, reporter, clock));
