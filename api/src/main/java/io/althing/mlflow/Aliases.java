@@ -4,12 +4,9 @@ import io.althing.audit.json.Json;
 import io.althing.http.ApiContext;
 import io.althing.http.Problem;
 import io.althing.http.ProblemException;
-import io.althing.http.Problems;
-import io.althing.registry.Actor;
 import io.althing.registry.Alias;
 import io.althing.registry.AliasName;
 import io.althing.registry.Command;
-import io.althing.registry.CommandRules;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RolloutId;
@@ -50,7 +47,7 @@ final class Aliases {
         return take(exchange, view -> {
             ModelVersion version = view.row(view.version(exchange.fields()));
             var move = new Command.MoveAlias(version.model(), alias, version.version());
-            requireRole(exchange, move);
+            exchange.requireRight(view, move);
             if (GovernedAlias.of(view.state(), version.model()).equals(Optional.of(alias))) {
                 return rollOut(exchange, view.state(), version, alias);
             }
@@ -101,21 +98,13 @@ final class Aliases {
         AliasName alias = Names.alias(exchange.fields().required("alias"));
         return take(exchange, view -> {
             var command = new Command.DeleteAlias(Models.named(exchange, view), alias);
-            requireRole(exchange, command);
+            exchange.requireRight(view, command);
             return view.state().get(Table.ALIASES, Table.key(command.model(), alias))
                     .<Step>map(present -> () -> exchange.write(command, present.revision()).<Void>mapEmpty()
                             .recover(failure -> Refusals.is(failure, "not-found")
                                     ? Future.succeededFuture()
                                     : Future.failedFuture(failure)))
                     .orElse(Step.NONE);
-        });
-    }
-
-    /** Also where there is nothing to do: a success would tell the caller that the token may write. */
-    private static void requireRole(Exchange exchange, Command command) {
-        Actor actor = exchange.call().actor();
-        CommandRules.forbidden(actor, command).ifPresent(refusal -> {
-            throw Problems.of(refusal, actor).asException();
         });
     }
 

@@ -4,8 +4,10 @@ import io.althing.audit.json.Json;
 import io.althing.http.Answer;
 import io.althing.http.Call;
 import io.althing.http.ProblemException;
+import io.althing.http.Problems;
 import io.althing.registry.Command;
 import io.althing.registry.RegistryState;
+import io.althing.registry.rules.Registry;
 import io.althing.store.Receipt;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -64,6 +66,13 @@ final class Exchange {
                 };
             }
         };
+    }
+
+    /** For a request that may need no change: a success would tell the caller that the token may write. */
+    void requireRight(View view, Command command) {
+        Registry.forbidden(view.state(), call.actor(), command).ifPresent(refusal -> {
+            throw Problems.of(refusal, call.actor()).asException();
+        });
     }
 
     /** Makes the change that follows from the present state. */

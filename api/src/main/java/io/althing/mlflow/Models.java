@@ -51,7 +51,11 @@ final class Models {
     static Future<Json> rename(Exchange exchange) {
         String to = exchange.fields().required("new_name");
         return to.equals(exchange.fields().required("name"))
-                ? get(exchange)
+                ? exchange.read(view -> {
+                    exchange.requireRight(view,
+                            new CatalogCommand.RenameModel(named(exchange, view), ModelName.of(to), Names.title(to)));
+                    return show(view, to);
+                })
                 : shown(exchange, to, exchange.change(view -> unlessTaken(view, to,
                         new CatalogCommand.RenameModel(named(exchange, view), ModelName.of(to), Names.title(to)))));
     }

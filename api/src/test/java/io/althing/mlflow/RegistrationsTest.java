@@ -171,6 +171,17 @@ class RegistrationsTest {
     }
 
     @Test
+    void a_write_that_would_change_nothing_needs_the_right_too() {
+        String same = "{'name': 'digits', 'new_name': 'digits'}";
+        var anna = new Client(region, Town.APPROVER);
+
+        olga.ok("POST", "registered-models/rename", same);
+        assertThat(anna.refused("POST", "registered-models/rename", same)).startsWith("403");
+        assertThat(anna.refused("DELETE", "registered-models/alias", "{'name': 'digits', 'alias': 'none'}"))
+                .startsWith("403");
+    }
+
+    @Test
     void the_console_lists_the_versions_of_a_renamed_model() {
         olga.version("digits", "s3://a", ", 'description': 'from a notebook'");
         olga.ok("POST", "registered-models/rename", "{'name': 'digits', 'new_name': 'numbers'}");

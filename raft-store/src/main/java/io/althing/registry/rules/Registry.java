@@ -1,6 +1,7 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Activity;
+import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.Blob;
 import io.althing.registry.Bounds;
@@ -112,6 +113,11 @@ public final class Registry {
         }
         var context = new DecisionContext(state, proposal, at, signatures);
         return completed(context, dispatch(context, command));
+    }
+
+    /** Why the caller's roles, or their limits, do not allow the command. */
+    public static Optional<Rejection> forbidden(RegistryState state, Actor actor, Command command) {
+        return CommandRules.forbidden(actor, command).or(() -> TokenDecisions.beyondLimits(state, actor, command));
     }
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
