@@ -56,15 +56,15 @@ final class ModelsBench {
         this.progress = progress;
     }
 
-    ModelsReport run(Population population) throws IOException, InterruptedException {
-        List<Query> reads = Query.reads(population);
+    ModelsReport run(Population population, List<Query> queries) throws IOException, InterruptedException {
+        List<Query> reads = queries.stream().filter(query -> !query.writes()).toList();
         awaitRest();
         progress.accept("checking the answers");
         for (Query query : reads) {
             compare(query);
         }
         List<ModelsReport.Row> rows = new ArrayList<>(measure(reads));
-        rows.addAll(measure(List.of(Query.create(population))));
+        rows.addAll(measure(queries.stream().filter(Query::writes).toList()));
         Map<String, Double> figures = new LinkedHashMap<>();
         figures.put("memory of three nodes, MiB", mebibytes(pids(Server.ALTHING)));
         figures.put("memory of the leader, MiB", mebibytes(List.of(cluster.process(cluster.awaitLeader()).pid())));

@@ -11,9 +11,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
@@ -34,6 +36,9 @@ final class ModelsOptions {
     @Option(names = "--port", paramLabel = "PORT", description = "the first of seven ports on loopback; nodes on other ports are filled anew (default: 24000)")
     private int port = 24_000;
 
+    @Option(names = "--load", paramLabel = "TEXT", description = "only the loads whose names have this text, such as 'alias get'; may be repeated. They share the warm-up")
+    private List<String> loads = new ArrayList<>();
+
     ModelsReport measure(Path data, List<String> flags, boolean besideMlflow, RegistryBench.Plan plan,
             Consumer<String> progress) throws IOException, InterruptedException, ConfigException {
         int all = versions.orElse(10 * models);
@@ -42,6 +47,7 @@ final class ModelsOptions {
         if (mlflow.isPresent() && !besideMlflow) {
             throw UserError.usage("--mlflow-bin needs --against mlflow");
         }
+        List<Query> queries = chosen(population);
         Optional<Path> program = besideMlflow ? Optional.of(program()) : Optional.empty();
         requireFreePorts();
         NodeFiles files = FilledCluster.prepare(home.resolve("althing-" + port), population, port, progress);
@@ -54,12 +60,25 @@ final class ModelsOptions {
                 rival.start(program.get(), population, progress);
             }
             cluster.awaitReady();
-            return new ModelsBench(cluster, program.map(found -> rival), generator, plan, progress).run(population);
+            return new ModelsBench(cluster, program.map(found -> rival), generator, plan, progress).run(population,
+                    queries);
         } finally {
             for (NodeFiles.Place seed : files.seeds()) {
                 Trees.delete(seed.data());
             }
         }
+    }
+
+    List<Query> chosen(Population population) {
+        List<Query> all = Stream.concat(Query.reads(population).stream(), Stream.of(Query.create(population))).toList();
+        for (String text : loads) {
+            if (all.stream().noneMatch(query -> query.name().contains(text))) {
+                throw UserError.usage("no load has '" + text + "' in its name; there are:\n  "
+                        + all.stream().map(Query::name).collect(Collectors.joining("\n  ")));
+            }
+        }
+        return all.stream().filter(query -> loads.isEmpty() || loads.stream().anyMatch(query.name()::contains))
+                .toList();
     }
 
     /** Also keeps a second run from the first one's files. */

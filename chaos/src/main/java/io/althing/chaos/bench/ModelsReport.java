@@ -64,8 +64,9 @@ record ModelsReport(Population population, Optional<String> mlflow, List<Row> ro
                 goals.add(new Goal(name + ": best rate against mlflow's best", ratio, "at least " + query.goal(),
                         ratio >= query.goal()));
             }
-            if (name.endsWith(Query.OF_LARGE)) {
-                double ratio = median(name) / median(name.replace(Query.OF_LARGE, Query.OF_SMALL));
+            String small = name.replace(Query.OF_LARGE, Query.OF_SMALL);
+            if (name.endsWith(Query.OF_LARGE) && named(small).findAny().isPresent()) {
+                double ratio = median(name) / median(small);
                 goals.add(new Goal(name + ": p50 against a small one's", ratio, "at most " + MOST_GROWTH,
                         ratio <= MOST_GROWTH));
             }

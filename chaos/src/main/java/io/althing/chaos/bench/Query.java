@@ -59,6 +59,10 @@ record Query(String name, int goal, List<Integer> connections, LongFunction<Requ
         }
     }
 
+    boolean writes() {
+        return !requests.apply(0).body().isEmpty();
+    }
+
     boolean ofMlflow() {
         return requests.apply(0).path().startsWith(MLFLOW);
     }

@@ -1,6 +1,7 @@
 package io.althing.chaos.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.web.FreePorts;
@@ -33,6 +34,16 @@ class ModelsBenchTest {
 
         assertThat(report.goals().getFirst().measured()).isEqualTo(19);
         assertThat(report.met()).isFalse();
+    }
+
+    @Test
+    void loads_are_chosen_by_a_part_of_their_names() {
+        assertThat(CommandLine.populateCommand(new ModelsOptions(), "--models", "--load", "by run", "--load", "create")
+                .chosen(SMALL))
+                .extracting(Query::name).containsExactly("search versions by run", "version create");
+        assertThatThrownBy(
+                () -> CommandLine.populateCommand(new ModelsOptions(), "--models", "--load", "delete").chosen(SMALL))
+                .hasMessageContaining("version create");
     }
 
     @Test
