@@ -98,3 +98,8 @@ class Rollback:
     regions: list[str]
     remaining: list[str]
     raw: Json = field(repr=False)
+
+    @property
+    def segments(self) -> list[str]:
+        """The models of the segments that were rolled back with it."""
+        return list(self.raw.get("segments", []))
