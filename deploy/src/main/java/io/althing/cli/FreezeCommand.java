@@ -68,6 +68,10 @@ final class FreezeCommand implements Callable<Integer> {
             throw UserError.usage("say until when and why, as in `althing freeze --until monday --reason weekend`;"
                     + " --list shows the freezes");
         }
+        if (System.getenv().getOrDefault("TZ", "").contains(",")) {
+            spec.commandLine().getErr().println(
+                    "warning: the summer time rules in TZ are not read, so times have today's offset; name the zone, as in TZ=Europe/Berlin");
+        }
         ObjectNode body = JsonNodes.object().put("reason", reason.get()).put("until",
                 FreezeEnd.read(until.get(), ZonedDateTime.now(ZoneId.systemDefault())).toString());
         names(spec, "--regions", regions).forEach(body.withArray("regions")::add);
