@@ -19,7 +19,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What a reader has entered into the form above a list.
@@ -85,8 +84,8 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         Map<String, String> orders = new LinkedHashMap<>();
         orders.put("newest", "newest first");
         orders.put("oldest", "oldest first");
-        orders.put("name", "name, A to Z");
-        orders.put("name:desc", "name, Z to A");
+        orders.put("name", "name, ascending");
+        orders.put("name:desc", "name, descending");
         for (String metric : metrics) {
             orders.put("metric:" + metric, "highest " + metric);
             orders.put("metric:" + metric + ":asc", "lowest " + metric);
@@ -115,7 +114,12 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
             return true;
         }
         String all = String.join("\n", texts).toLowerCase(Locale.ROOT);
-        return Stream.of(text(field).toLowerCase(Locale.ROOT).split("\\s+", -1)).allMatch(all::contains);
+        for (String word : text(field).toLowerCase(Locale.ROOT).replace('\t', ' ').split(" ", -1)) {
+            if (!all.contains(word)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The address of the same search from another beginning. */
