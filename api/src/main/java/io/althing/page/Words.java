@@ -185,7 +185,9 @@ public final class Words {
                 Optional.of("rollback vote: keep" + because(e.counts().rule()));
             case Event.RollbackVoteSettled e -> Optional.of("rollback vote: " + of(e.result()));
             case Event.ModelRolledBack e -> Optional.of(e.model() + " " + e.version() + " rolled back"
-                    + (e.reason().startsWith(Segment.SAME_FILES) ? "" : " by a person")
+                    + (e.reason().startsWith(Segment.SAME_FILES) || e.reason().equals(Segment.WITH_MAIN)
+                            ? ""
+                            : " by a person")
                     + in(e.regions()) + e.kept().map(kept -> ", but still served" + in(kept)).orElse("")
                     + because(e.reason()));
             case Event.ServingStopped e ->

@@ -43,6 +43,7 @@ final class FuzzRun {
     private final double hostile;
     private final Duration pace;
     private final boolean weeks;
+    private final boolean segments;
     private final List<Sent> sent = new ArrayList<>();
     private final Set<Sent> refused = new HashSet<>();
     private final List<FuzzFinding> findings = new ArrayList<>();
@@ -61,6 +62,7 @@ final class FuzzRun {
         this.dice = new Dice(seed).of("fuzz");
         this.tampering = new Tampering(dice.of("tampering"));
         this.weeks = dice.of("kind").chance(WEEKS);
+        this.segments = !weeks && dice.of("segments").chance(0.1);
         this.hostile = weeks ? 0 : dice.pick(List.of(0.02, 0.15, 0.4));
         this.pace = dice.of("pace").pick(List.of(Duration.ofMillis(1), Duration.ofSeconds(20)));
     }
@@ -78,6 +80,11 @@ final class FuzzRun {
     /** Whether this is a life of weeks, in which nobody means harm. */
     boolean weeks() {
         return weeks;
+    }
+
+    /** Whether it is the life of a model and its segment. */
+    boolean ofSegments() {
+        return segments;
     }
 
     /** Whether regions come and go in it. */
@@ -110,6 +117,12 @@ final class FuzzRun {
             }
             tidy(replicas, story::next);
             settle(replicas, story);
+        } else if (segments) {
+            var story = new SegmentStory(dice.of("segment"));
+            for (int i = 0; i < CROWDED; i++) {
+                now = now.plus(pace);
+                send(replicas, signed(story.next(replicas.state())));
+            }
         } else {
             moments(replicas);
         }
@@ -154,6 +167,13 @@ final class FuzzRun {
     }
 
     private boolean apply(Judge replicas, Sent one) {
+        if (segments) {
+            boolean accepted = replicas.apply(one);
+            if (accepted) {
+                SegmentStory.check(replicas.state(), one.proposal().command(), this::found);
+            }
+            return accepted;
+        }
         if (!(one.proposal().command() instanceof CatalogCommand command)) {
             return replicas.apply(one);
         }

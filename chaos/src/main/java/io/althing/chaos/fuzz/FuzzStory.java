@@ -33,6 +33,7 @@ import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * What callers of good will would ask next, by what they see: models and versions, policies and votes on them, rollouts, steps, rollback votes,
@@ -42,6 +43,7 @@ final class FuzzStory {
     private static final List<String> PEOPLES_RULES = List.of(StepGates.PERSON, StepGates.WINDOW);
 
     private final Dice dice;
+    private final List<ModelName> names;
     private final int models;
     private final int versions;
     private final double ticks;
@@ -56,8 +58,13 @@ final class FuzzStory {
      * @param models how many there will be
      */
     FuzzStory(Dice dice, int models) {
+        this(dice, IntStream.range(0, models).mapToObj(number -> new ModelName("model-" + number)).toList());
+    }
+
+    FuzzStory(Dice dice, List<ModelName> names) {
         this.dice = dice;
-        this.models = models;
+        this.names = names;
+        this.models = names.size();
         this.versions = models > 3 ? 1 : 5;
         this.ticks = models > 3 ? 0.001 : dice.pick(List.of(0.05, 0.2, 0.4));
         this.busy = dice.chance(0.1);
@@ -86,7 +93,7 @@ final class FuzzStory {
     }
 
     private Optional<Ask> one(RegistryState state) {
-        var model = new ModelName("model-" + dice.below(models));
+        ModelName model = names.get(dice.below(models));
         if (state.get(Table.MODELS, model.value()).isEmpty()) {
             return people(new Command.CreateModel(model, "", "olga"));
         }

@@ -37,7 +37,7 @@ final class Papers {
                 keys, "log key"));
     }
 
-    static Command version(ModelName model, VersionId version) {
+    static Command.RegisterVersion version(ModelName model, VersionId version) {
         var artifact = new Artifact("model.onnx", "onnx", text(model + "/" + version).digest(), 2);
         return new Command.RegisterVersion(model, version, "", List.of(artifact),
                 new IoSchema(List.of(new IoSchema.Tensor("input", "FP32", List.of(-1L, 64L))),

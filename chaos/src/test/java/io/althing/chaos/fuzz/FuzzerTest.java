@@ -24,11 +24,19 @@ class FuzzerTest {
     @Test
     void whatever_callers_ask_breaks_no_promise() throws Exception {
         System.out.println("./althing chaos fuzz --seed " + seed + " --commands " + COMMANDS);
-        var fuzzer = new Fuzzer(seed, life -> !life.weeks());
+        var fuzzer = new Fuzzer(seed, life -> !life.weeks() && !life.ofSegments());
         fuzzer.run(COMMANDS, 2);
         List<FuzzFinding> findings = fuzzer.findings().stream().limit(3).map(Fuzzer::shortened).toList();
         assertThat(findings).isEmpty();
         assertThat(fuzzer.commands()).isGreaterThanOrEqualTo(COMMANDS);
+    }
+
+    @Test
+    void a_segment_follows_its_model() throws Exception {
+        var fuzzer = new Fuzzer(seed, FuzzRun::ofSegments);
+        fuzzer.run(COMMANDS / 3, 2);
+
+        assertThat(fuzzer.findings()).isEmpty();
     }
 
     @Test

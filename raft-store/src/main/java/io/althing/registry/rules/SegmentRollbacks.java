@@ -155,7 +155,7 @@ final class SegmentRollbacks {
         // the oldest first, so that a target changes once
         for (VersionId copy : copies.reversed()) {
             add(story, now, EmergencyRollback.rollback(now, new Command.RollbackModel(segment.servedBy(),
-                    Optional.of(copy), Optional.empty(), behind, "its main model has gone back")));
+                    Optional.of(copy), Optional.empty(), behind, Segment.WITH_MAIN)));
         }
     }
 
