@@ -67,9 +67,9 @@ final class Service {
     }
 
     /** The stages of one of the model's versions. The declared stage counts only if no region has had the version. */
-    Stages stages(ModelVersion version, DeclaredStage declared) {
+    Stages stages(ModelVersion version, Optional<String> quarantine, DeclaredStage declared) {
         var regions = new TreeMap<>(known.getOrDefault(version.version(), Collections.emptySortedMap()));
-        Optional<Stage> failed = version.quarantine().map(why -> Stage.ROLLED_BACK);
+        Optional<Stage> failed = quarantine.map(why -> Stage.ROLLED_BACK);
         regions.replaceAll((region, stage) -> stage == Stage.DEPRECATED ? failed.orElse(stage) : stage);
         return new Stages(regions.values().stream().max(Comparator.naturalOrder()).or(() -> failed)
                 .orElse(switch (declared) {

@@ -31,10 +31,11 @@ public final class VersionEntries {
         Optional<VersionDetails> details = state.get(Table.VERSION_DETAILS,
                 Table.key(version.model(), version.version()));
         Dependency itself = Dependency.on(version.model(), version.version());
+        Optional<String> quarantine = Segments.quarantine(state, version);
         return new VersionEntry(version, details,
-                service.stages(version, details.map(VersionDetails::stage).orElse(DeclaredStage.NONE)),
+                service.stages(version, quarantine, details.map(VersionDetails::stage).orElse(DeclaredStage.NONE)),
                 Stream.of(Dependents.OF_BASE, Dependents.OF_COMPONENT)
                         .anyMatch(way -> way.of(state, itself).findAny().isPresent()),
-                Segments.quarantine(state, version));
+                quarantine);
     }
 }

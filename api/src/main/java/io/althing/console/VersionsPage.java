@@ -86,7 +86,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         public Optional<Stage> settable() {
             return Optional.of(entry.stages().overall() == Stage.STAGED ? Stage.TRAINING : Stage.STAGED)
                     .filter(stage -> entry.details().isPresent() && entry.stages().regions().isEmpty()
-                            && version().quarantine().isEmpty()
+                            && entry.quarantine().isEmpty()
                             && entry.declaredStage() != DeclaredStage.PRODUCTION);
         }
 

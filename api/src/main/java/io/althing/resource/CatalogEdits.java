@@ -104,7 +104,7 @@ final class CatalogEdits implements Resource {
 
     private static Optional<Problem> notSettable(VersionEntry entry) {
         String name = entry.version().model() + " " + entry.version().version();
-        if (!entry.stages().regions().isEmpty() || entry.version().quarantine().isPresent()) {
+        if (!entry.stages().regions().isEmpty() || entry.quarantine().isPresent()) {
             return Optional.of(Problem.of("not-now", 409, name + " was rolled out, so its stage ("
                     + entry.stages().overall()
                     + ") follows from what regions serve; a rollout or a rollback changes it")

@@ -14,8 +14,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.DeclaredStage;
+import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import io.althing.registry.TownSegment;
 import io.althing.registry.VersionId;
 import java.util.List;
 import java.util.Map;
@@ -94,5 +96,16 @@ class StagesTest {
 
         assertThat(of(V1).overall()).isEqualTo(Stage.PRODUCTION);
         assertThat(of(V2).overall()).isEqualTo(Stage.TRAINING);
+    }
+
+    @Test
+    void a_segments_copy_of_a_quarantined_version_is_rolled_back() {
+        TownSegment.created(town, "pro");
+        town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+
+        assertThat(
+                VersionEntry.find(town.state(), new ModelName("digits.pro"), Town.V2).orElseThrow().stages().overall())
+                .isEqualTo(Stage.ROLLED_BACK);
     }
 }
