@@ -8,4 +8,4 @@
 <body><main class="signin"><h1>Althing <small>${page.region().value()}</small></h1>
 <form id="sign-in" data-next="${page.next()}"><label for="token">Your token</label><input id="token" type="password" autocomplete="current-password" required autofocus>
 <p id="sign-in-fault" class="bad" role="alert"></p><button class="go">Sign in</button></form>
-<p class="note">An administrator gives one: <code>althing token issue YOU --role operator</code></p></main></body></html>
+<p class="note">An administrator gives one: <code>althing token issue YOU --role operator</code>. A cluster of <code>althing up</code> has one for each role in its <code>tokens.json</code>.</p></main></body></html>

@@ -3,7 +3,6 @@ package io.althing.console;
 import io.althing.catalog.ModelEntry;
 import io.althing.catalog.VersionEntry;
 import io.althing.registry.Actor;
-import io.althing.registry.Applied;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.ModelDetails;
@@ -32,7 +31,7 @@ import java.util.SortedMap;
  */
 public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<VersionEntry> version,
         Optional<String> refusal, List<String> aliases, long versions, Optional<ModelDetails> details) {
-    private static final Registry DRY_RUN = new Registry((key, statement, signature) -> false);
+
     /** Stands in for the new name, which is not typed yet. */
     private static final String UNUSED = "unused-5f0c9b1e7a2d4c68";
 
@@ -80,8 +79,8 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
                 .map(model -> {
                     var proposal = new Proposal("console", onAnyModel(layout.actor()), node, Optional.empty(),
                             wanted.command());
-                    Optional<String> refusal = DRY_RUN.decide(state, proposal,
-                            new Applied(0, now, now)) instanceof Outcome.Rejected rejected
+                    Optional<String> refusal = Registry.dryRun(state, proposal,
+                            now) instanceof Outcome.Rejected rejected
                                     ? Optional.of(rejected.rejection().detail())
                                     : Optional.empty();
                     boolean counted = refusal.isEmpty() && proposal.command() instanceof CatalogCommand.DeleteModel;

@@ -1,21 +1,20 @@
 package io.althing.console;
 
 import io.althing.page.Words;
-import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
 import io.althing.registry.Clock;
+import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.rules.Segments;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
-import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.Segments;
+import io.althing.registry.rules.StepGates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,12 +84,18 @@ public record Journey(Rollout rollout, List<Part> parts) {
                         .filter(target -> !target.confirmed()).isPresent();
     }
 
-    /** Until the region says that it followed, its users may still get the version. */
+    /** Until the region says that it followed, its users may still get the version. They may also have it from another rollout. */
     private static String back(RegistryState state, Rollout rollout, RegionRollout part) {
         return state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
-                .filter(target -> Regions.lingering(state, target).contains(rollout.version()))
-                .map(target -> "not confirmed yet, may still serve " + rollout.version() + "; " + part.why())
-                .orElse(part.why());
+                .map(target -> {
+                    if (target.names(rollout.version())) {
+                        return (target.confirmed() ? "serves " : "is to serve ") + CanaryWords.target(state, target)
+                                + " now; ";
+                    }
+                    return Regions.lingering(state, target).contains(rollout.version())
+                            ? "not confirmed yet, may still serve " + rollout.version() + "; "
+                            : "";
+                }).orElse("") + part.why();
     }
 
     /** A region stays promoted in the rollout whatever it serves; this tells where the two differ. */
@@ -113,7 +118,8 @@ public record Journey(Rollout rollout, List<Part> parts) {
                 return target.fault().map(fault -> "cannot serve " + fault.version() + ": " + fault.why())
                         .orElse("not confirmed yet");
             }
-            return state.get(Table.VERSIONS, Table.key(rollout.model(), version)).flatMap(ModelVersion::quarantine)
+            return state.get(Table.VERSIONS, Table.key(rollout.model(), version))
+                    .flatMap(row -> Segments.quarantine(state, row))
                     .map(why -> "serves " + version + ", which is quarantined: " + why)
                     .or(() -> target.actual().flatMap(actual -> canary(state, target, actual, version))).orElse("");
         }).orElse("");
@@ -128,7 +134,7 @@ public record Journey(Rollout rollout, List<Part> parts) {
     }
 
     private static List<Step> steps(RegionPolicy policy, RegionRollout part, VersionId version) {
-        boolean direct = part.unjudged(version) && (part.full() || part.step() < 0);
+        boolean direct = part.unjudged(version) && (part.full() || part.step() < 0 || part.previous().isEmpty());
         var steps = new ArrayList<Step>();
         for (int i = direct ? policy.steps().size() - 1 : 0; i < policy.steps().size(); i++) {
             if (policy.steps().get(i).basisPoints() > 0) {

@@ -9,6 +9,7 @@ import io.althing.page.Page;
 import io.althing.registry.Actor;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
+import io.althing.registry.Table;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
@@ -150,7 +151,10 @@ final class PageServer {
     private Optional<StoryLine.Link> fate(Map<String, String> names) {
         try {
             return Optional.ofNullable(names.get("model"))
-                    .flatMap(model -> renames.fate(model, names.getOrDefault("version", "")));
+                    .flatMap(model -> renames.fate(model, names.getOrDefault("version", ""),
+                            api.store()
+                                    .read(new Consistency.Local(), state -> state.get(Table.MODELS, model).isPresent())
+                                    .join().value()));
         } catch (ColdStoreFault away) {
             return Optional.empty();
         }

@@ -42,17 +42,20 @@ record Renames(LogWalk log) {
      *
      * @param version empty for the model itself
      */
-    Optional<StoryLine.Link> fate(String model, String version) {
+    Optional<StoryLine.Link> fate(String model, String version, boolean modelExists) {
         EntryFilter ofModel = EntryFilter.ALL.with(EntryField.MODEL, model);
         EntryFilter ofVersion = ofModel.with(EntryField.VERSION, version);
-        return latest(Stream.of(
+        Optional<LogWalk.Found<?>> known = latest(Stream.of(
                 last(Event.VersionRenamed.class, ofVersion, Optional.empty(),
                         event -> true),
                 last(Event.VersionRegistered.class, ofVersion, Optional.empty(),
                         event -> event.version().value().equals(version)),
-                last(Event.VersionDeleted.class, ofVersion, Optional.empty(), event -> true)))
-                .filter(found -> found.event() instanceof Event.VersionDeleted
-                        || (found.event() instanceof Event.VersionRenamed e && e.version().value().equals(version)))
+                last(Event.VersionDeleted.class, ofVersion, Optional.empty(), event -> true)));
+        if (modelExists && known.isEmpty()) {
+            return Optional.empty();
+        }
+        return known.filter(found -> found.event() instanceof Event.VersionDeleted
+                || (found.event() instanceof Event.VersionRenamed e && e.version().value().equals(version)))
                 .or(() -> latest(Stream.of(
                         last(Event.ModelRenamed.class, ofModel, Optional.empty(),
                                 event -> event.model().value().equals(model)),

@@ -5,6 +5,11 @@ import io.althing.history.LogEntry;
 import io.althing.page.Words;
 import io.althing.registry.Actor;
 import io.althing.registry.Clock;
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.NodeId;
+import io.althing.registry.Outcome;
+import io.althing.registry.Proposal;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -15,6 +20,7 @@ import io.althing.registry.Table;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
 import io.althing.registry.rules.Questions;
+import io.althing.registry.rules.Registry;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,15 +37,18 @@ import java.util.stream.Stream;
  * @param ballots its rollback votes, the newest first
  * @param approvers the roles whose approval it waits for
  * @param waivable the regions that a person can let go on without a result of their analysis
+ * @param onAbort the targets that an abort by the reader would change
+
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey journey, boolean approvable,
-        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable,
+        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, List<Event.TargetChanged> onAbort,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Shares> shares, List<StoryLine> story) {
     private static final String WITHOUT_EVIDENCE = "{\"withoutEvidence\":true}";
 
     public RolloutPage {
         waivable = List.copyOf(waivable);
+        onAbort = List.copyOf(onAbort);
         approvers = List.copyOf(approvers);
         figures = List.copyOf(figures);
         ballots = List.copyOf(ballots);
@@ -111,6 +120,13 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey jo
 
     /** What the dialog says before the action is sent; empty if its name says enough. */
     public String effect(Action action) {
+        if (action.path().endsWith("/abort")) {
+            return onAbort.stream()
+                    .map(target -> target.region() + target.stable()
+                            .map(version -> " will serve " + target.model() + " " + version + " to everybody.")
+                            .orElse(" will serve no version of " + target.model() + " any more."))
+                    .collect(Collectors.joining(" "));
+        }
         String regions = waivable.stream().map(Region::value).collect(Collectors.joining(", "));
         if (waivable.isEmpty() || !action.path().endsWith("/resume")) {
             return "";
@@ -150,9 +166,20 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey jo
                                 rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
                                 .noneMatch(layout.actor().people()::contains),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
-                Promotion.of(state, rollout, now.time()), Questions.waivable(state, rollout, now.time()), List.of(),
+                Promotion.of(state, rollout, now.time()), Questions.waivable(state, rollout, now.time()),
+                onAbort(state, rollout, layout, now.time()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), List.of(), List.of()));
+    }
+
+    private static List<Event.TargetChanged> onAbort(RegistryState state, Rollout rollout, PageLayout layout,
+            Instant now) {
+        var abort = new Proposal("console", layout.actor(), new NodeId("console"), Optional.empty(),
+                new Command.AbortRollout(rollout.id(), "a preview"));
+        return !rollout.state().ended() && Registry.dryRun(state, abort, now) instanceof Outcome.Accepted accepted
+                ? accepted.events().stream().filter(Event.TargetChanged.class::isInstance)
+                        .map(Event.TargetChanged.class::cast).toList()
+                : List.of();
     }
 
     /** The state names only the last vote; the story has those before it. */
@@ -163,7 +190,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey jo
     }
 
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
-        return new RolloutPage(layout, recall, journey, approvable, approvers, promotion, waivable, live, votes,
+        return new RolloutPage(layout, recall, journey, approvable, approvers, promotion, waivable, onAbort, live,
+                votes,
                 difference,
                 traffic, happened);
     }

@@ -55,9 +55,9 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         return get(field).map(text -> Problems.parse(field, text, parser));
     }
 
-    /** Commas separate the values; a backslash takes the next character as it is. */
+    /** Commas separate the values; a backslash before a comma or a backslash takes that as it is. */
     <T> List<T> several(String field, Function<String, T> parser) {
-        return ITEM.matcher(text(field)).results().map(item -> item.group().replaceAll("\\\\(.)", "$1").strip())
+        return ITEM.matcher(text(field)).results().map(item -> item.group().replaceAll("\\\\([,\\\\])", "$1").strip())
                 .filter(item -> !item.isEmpty()).map(item -> Problems.parse(field, item, parser)).toList();
     }
 

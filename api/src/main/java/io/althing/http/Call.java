@@ -2,7 +2,6 @@ package io.althing.http;
 
 import io.althing.audit.json.Json;
 import io.althing.registry.Actor;
-import io.althing.registry.Applied;
 import io.althing.registry.Bounds;
 import io.althing.registry.Command;
 import io.althing.registry.CommandRules;
@@ -21,7 +20,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +32,6 @@ import java.util.function.Supplier;
 /** One request on its way through a resource: what was sent, by whom, and the registry on that caller's behalf. One event loop. */
 public final class Call {
     /** Judges what no region signs. */
-    private static final Registry DRY_RUN = new Registry((key, statement, signature) -> false);
 
     private final RoutingContext context;
     private final ApiContext api;
@@ -210,12 +207,18 @@ public final class Call {
      * @return whether this very request was answered before, so that there is nothing left to do but to ask for its answer
      */
     public Future<Boolean> foresee(Command command) {
-        var proposal = new Proposal(requestId(), actor, api.node(), conditions.expectedRevision(), command);
-        return read(state -> foreseen(state, proposal)).map(read -> {
+        return foresee(command, conditions.expectedRevision());
+    }
+
+    private Future<Boolean> foresee(Command command, Optional<Long> revision) {
+        var proposal = new Proposal(requestId(), actor, api.node(), revision, command);
+        return read(state -> foreseen(state, proposal)).compose(read -> {
             if (read.value().orElse(null) instanceof Outcome.Rejected rejected) {
-                throw Problems.of(rejected.rejection(), actor).asException();
+                return conditions.otherwise(new Receipt(0, Optional.empty(), Optional.of(rejected.rejection()), false))
+                        .map(present -> foresee(command, Optional.of(present)))
+                        .orElseThrow(() -> Problems.of(rejected.rejection(), actor).asException());
             }
-            return read.value().isEmpty();
+            return Future.succeededFuture(read.value().isEmpty());
         });
     }
 
@@ -261,10 +264,9 @@ public final class Call {
 
     /** What the registry would decide now; empty if it has answered this request before. */
     private Optional<Outcome> foreseen(RegistryState state, Proposal proposal) {
-        Instant now = api.clock().instant();
         return RequestLedger.remembers(state, proposal)
                 ? Optional.empty()
-                : Optional.of(DRY_RUN.decide(state, proposal, new Applied(0, now, now)));
+                : Optional.of(Registry.dryRun(state, proposal, api.clock().instant()));
     }
 
     /**

@@ -70,7 +70,10 @@ function replace(fresh) {
   const focused = document.activeElement;
   patch(content, fresh);
   // a day that is half typed has no value, and setting that would empty it
-  for (const input of content.querySelectorAll('input, select')) if (typed.has(input.name) && typed.get(input.name) !== input.value) input.value = typed.get(input.name);
+  for (const input of content.querySelectorAll('input, select')) {
+    const value = typed.get(input.name) ?? input.value;
+    if (value !== input.value && (!input.options || [...input.options].some(option => option.value === value))) input.value = value;
+  }
   if (focused.isConnected) return;
   const successor = [...content.querySelectorAll('[id], a, button, input, select')].find(each => identity(each) === identity(focused));
   successor?.focus({preventScroll: true});

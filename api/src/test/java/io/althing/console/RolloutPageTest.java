@@ -49,6 +49,31 @@ class RolloutPageTest {
     }
 
     @Test
+    void the_dialog_of_an_abort_says_what_regions_will_serve() {
+        Town town = Town.serving();
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP, Town.EU), "unused"));
+        town.confirmAll();
+        RolloutId id = town.rollout(Town.V2);
+        town.promote(id, Town.US);
+        town.advance(id, Town.AP);
+        RolloutPage page = RolloutPage.of(town.state(), id, FRAME).orElseThrow();
+
+        assertThat(page.effect(page.actions().getLast())).isEqualTo(
+                "ap-south will serve no version of digits any more. us-east will serve digits v1 to everybody.");
+    }
+
+    @Test
+    void a_region_that_keeps_the_version_from_an_earlier_rollout_says_so() {
+        Town town = Town.serving(1);
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        town.confirmAll();
+        RolloutId wider = town.requests(Town.V2);
+        town.does(Town.OPERATOR, new Command.AbortRollout(wider, "not yet"));
+
+        assertThat(inAp(town, wider).waits()).startsWith("serves v2 now; ");
+    }
+
+    @Test
     void only_an_inconclusive_rollout_can_be_resumed_without_evidence() {
         Town town = Town.serving();
         RolloutId id = town.rollout(Town.V2);

@@ -145,6 +145,9 @@ class VersionsPageTest {
         assertThat(missing("/console/models/digits")).contains("/console/models/figures\"");
         assertThat(missing("/console/models/digits/versions/v2"))
                 .contains("was renamed to v1");
+
+        region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        assertThat(missing("/console/models/digits/versions/mistyped")).doesNotContain("was renamed");
     }
 
     @Test

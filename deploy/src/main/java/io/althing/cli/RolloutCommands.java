@@ -237,7 +237,7 @@ final class RolloutCommands {
                 seen);
     }
 
-    @Command(description = "End a rollout and return to the stable version.")
+    @Command(description = "End a rollout and return to the version before; a region without one serves nothing.")
     int abort(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason)
             throws InterruptedException {

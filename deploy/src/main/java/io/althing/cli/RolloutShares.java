@@ -36,6 +36,9 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
 
     String text(JsonNode part) {
         String weight = Views.percent(part.path("weightBasisPoints").asInt());
+        if (Views.text(part, "phase").equals("rolled-back") && isVersion(target(part).path("stable"))) {
+            return weight + ", but it is the stable version";
+        }
         if (lingers(part)) {
             return part.path("gradual").asBoolean() ? "leaving, not confirmed" : weight + ", not confirmed";
         }
@@ -72,6 +75,7 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
     private boolean lingers(JsonNode part) {
         JsonNode target = target(part);
         boolean meant = isVersion(target.path("stable")) || isVersion(target.path("canary").path("version"));
+
         return Views.text(part, "phase").equals("rolled-back") && (answers(target) || unheard(part, target)) && !meant;
     }
 

@@ -45,6 +45,11 @@ class RolloutSharesTest {
     }
 
     @Test
+    void a_region_that_keeps_the_version_is_not_shown_without_users() {
+        assertThat(shown(BACK + false, "'stable': 'v2'")).contains("0 %, but it is the stable version");
+    }
+
+    @Test
     void copies_of_requests_are_not_shown_as_users() {
         String canary = "'canary': {'rollout': '" + ID + "', 'version': 'v2', 'mirrored': %s}";
         assertThat(shown(CANARY, canary.formatted(true))).contains("copies of 50 %");

@@ -17,6 +17,7 @@ import io.althing.registry.Rejection;
 import io.althing.registry.SignatureCheck;
 import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -113,6 +114,11 @@ public final class Registry {
         }
         var context = new DecisionContext(state, proposal, at, signatures);
         return completed(context, dispatch(context, command));
+    }
+
+    /** What would become of a request without a signature. Nothing is changed. */
+    public static Outcome dryRun(RegistryState state, Proposal proposal, Instant now) {
+        return new Registry((key, statement, signature) -> false).decide(state, proposal, new Applied(0, now, now));
     }
 
     /** Why the caller's roles, or their limits, do not allow the command. */
