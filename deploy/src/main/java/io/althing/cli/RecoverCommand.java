@@ -137,7 +137,7 @@ final class RecoverCommand implements Callable<Integer> {
             }
             if (withQuorum.ok() || (withQuorum.errorOfProxy() && hearsLeader(status))) {
                 throw new UserError(ExitCode.REFUSED, name + " has a quorum, so there is nothing to recover."
-                        + " For a lost machine: althing cluster replace NODE");
+                        + " For a lost machine: althing cluster replace NODE --with NODE@HOST:PORT");
             }
             return Optional.of(new Survivor(place, name, status, heard.truncatedTo(ChronoUnit.SECONDS)));
         } catch (UserError e) {

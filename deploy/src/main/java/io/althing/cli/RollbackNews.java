@@ -48,8 +48,8 @@ final class RollbackNews {
                 + Views.text(back, "auditIndex"));
         back.path("segments").forEach(segment -> out.println("the segment " + segment.asText()
                 + " had the same files and is rolled back too: althing model show " + segment.asText()));
-        back.path("remaining").forEach(region -> out.println(region.asText() + " serves " + what
-                + " on: it has served no other version that never failed. To serve nothing there: " + stop(region)));
+        back.path("remaining").forEach(region -> out.println(region.asText() + " still serves " + what
+                + ": it has served no other version that never failed. To serve nothing there: " + stop(region)));
         out.flush();
     }
 

@@ -6,6 +6,7 @@ import io.althing.store.KeyValueFault;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -42,6 +43,7 @@ final class ServerProcess {
             LOG.info("{} is up", what);
             stopping.awaitRequest();
             LOG.info("{} stops", what);
+            Thread.setDefaultUncaughtExceptionHandler(ServerProcess::whileStopping);
         } catch (InterruptedException e) {
             LOG.info("{} was stopped before it was up", what);
         } catch (Exception e) {
@@ -119,6 +121,13 @@ final class ServerProcess {
             LOG.error("{} did not start (exit code {})", what, exit.code(), e);
         } else {
             LOG.error("{} did not start (exit code {}): {}", what, exit.code(), e.getMessage());
+        }
+    }
+
+    /** Workers that end late find their event loop gone, and their traces would hide why the process stops. */
+    private static void whileStopping(Thread thread, Throwable failure) {
+        if (!(failure instanceof RejectedExecutionException)) {
+            LOG.warn("{} failed during the stop", thread.getName(), failure);
         }
     }
 }

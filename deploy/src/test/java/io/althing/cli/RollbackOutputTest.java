@@ -23,7 +23,7 @@ class RollbackOutputTest extends AlthingSetUp {
                 "{\"items\":[{\"region\":\"eu-west\",\"confirmed\":false},{\"region\":\"us-east\",\"stable\":\"v1\",\"confirmed\":true}]}");
         assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
         assertThat(out.toString()).contains("digits v2 rolled back in us-east; audit entry 7",
-                "eu-west serves digits v2 on: it has served no other version that never failed",
+                "eu-west still serves digits v2: it has served no other version that never failed",
                 "althing model stop digits --regions eu-west --reason TEXT",
                 "serving v1 now: us-east").doesNotContain("has not confirmed");
     }

@@ -138,7 +138,8 @@ final class OldCopyCheck {
         String why = "the data directory of node '" + self + "' is an old copy: " + witness.node() + " knows that "
                 + what
                 + ". The node has forgotten votes or writes that it acknowledged, so it must not take part. Put its newest data back in "
-                + config.dataDir() + ", or run: althing cluster replace " + self + " (docs/MACHINES.md)";
+                + config.dataDir() + ", or run: althing cluster replace " + self
+                + " --with NODE@HOST:PORT (docs/MACHINES.md)";
         book.refuse(why);
         store();
         refusal.complete(why);
