@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -41,6 +42,11 @@ final class Service {
             target.stable().ifPresent(stable -> service.note(stable, region, Stage.PRODUCTION));
         }
         return service;
+    }
+
+    /** The versions that a region has or had. */
+    Set<VersionId> versions() {
+        return known.keySet();
     }
 
     private void note(VersionId version, Region region, Stage stage) {

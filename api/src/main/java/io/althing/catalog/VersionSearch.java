@@ -1,14 +1,12 @@
 package io.althing.catalog;
 
-import io.althing.registry.Index;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Index;
 import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
@@ -32,8 +30,8 @@ import java.util.stream.Stream;
  */
 public record VersionSearch(Optional<ModelName> model, Optional<String> name, List<Condition> tags, Set<Stage> stages,
         List<Condition> metrics, List<Condition> parameters, MadeOf madeOf, Period created, Order order) {
-    /** Versions of these stages are among the targets or have a declared stage. */
-    private static final Set<Stage> INDEXED = Set.of(Stage.STAGED, Stage.CANARY, Stage.PRODUCTION);
+    /** If so many versions have a stage, the newest of all probably fill a page sooner. */
+    private static final int MANY = 2000;
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
     public VersionSearch {
@@ -69,7 +67,8 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
         candidates(state, selection, version -> {
             if (matches(version)) {
                 selection.offer(position(version), () -> Optional.of(version)
-                        .filter(row -> (tags.isEmpty() && stages.isEmpty()) || matches(entries.of(row))));
+                        .filter(row -> hasTags(state, row)
+                                && (stages.isEmpty() || stages.contains(entries.of(row).stages().overall()))));
             }
         });
         Found<ModelVersion> found = selection.page();
@@ -79,25 +78,24 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
     /** May name a version twice. */
     private void candidates(RegistryState state, Selection<ModelVersion> selection, Consumer<ModelVersion> each) {
         String ofModel = model.map(one -> one + "/").orElse("");
-        Consumer<VersionRef> named = ref -> state.get(Table.VERSIONS, ref.key()).ifPresent(each);
+        Consumer<String> keyed = key -> state.get(Table.VERSIONS, key).ifPresent(each);
+        Consumer<VersionRef> named = ref -> keyed.accept(ref.key());
         Optional<Stream<VersionRef>> dependents = madeOf.dependents(state, model);
         if (dependents.isPresent()) {
             dependents.get().forEach(named);
         } else if (madeOf.run().isPresent() && FeatureLevel.agreed(state) >= FeatureLevel.CATALOG) {
             TableScan.of(state, Table.VERSIONS_BY_RUN, VersionDetails.ofRun(madeOf.run().get()) + ofModel)
                     .forEach(named);
-        } else if (!stages.isEmpty() && INDEXED.containsAll(stages)) {
-            for (ServingTarget target : state.all(Table.TARGETS, ofModel)) {
-                target.stable().ifPresent(stable -> named.accept(new VersionRef(target.model(), stable)));
-                target.canary().ifPresent(canary -> named.accept(new VersionRef(target.model(), canary.version())));
-            }
-            if (stages.contains(Stage.STAGED)) {
-                model.ifPresentOrElse(one -> declared(state, one, named),
-                        () -> TableScan.of(state, Table.MODELS, "")
-                                .forEach(row -> declared(state, row.name(), named)));
+        } else if (!stages.isEmpty() && !stages.contains(Stage.TRAINING)) {
+            var staged = new StageCandidates(state, ofModel);
+            List<String> first = staged.keys(stages).limit(MANY).toList();
+            if (first.size() < MANY) {
+                first.forEach(keyed);
+            } else if (!Index.complete(state) || !listed(state, selection, ofModel, keyed)) {
+                staged.keys(stages).forEach(keyed);
             }
         } else if (!Index.complete(state)
-                || !listed(state, selection, ofModel, key -> state.get(Table.VERSIONS, key).ifPresent(each))) {
+                || !listed(state, selection, ofModel, keyed)) {
             model.map(Stream::of).orElseGet(() -> TableScan.of(state, Table.MODELS, "")
                     .filter(row -> mayContribute(state, row, selection)).map(Model::name))
                     .forEach(one -> TableScan.of(state, Table.VERSIONS, one + "/").forEach(each));
@@ -133,13 +131,6 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                 || selection.wants(Selection.position(row.createdAt()), Selection.position(last) + "~"));
     }
 
-    private static void declared(RegistryState state, ModelName model, Consumer<VersionRef> each) {
-        for (DeclaredStage stage : List.of(DeclaredStage.STAGING, DeclaredStage.PRODUCTION)) {
-            TableScan.of(state, Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage))
-                    .forEach(each);
-        }
-    }
-
     private boolean matches(ModelVersion version) {
         return created.has(version.createdAt()) && madeOf.matches(version.lineage())
                 && name.map(part -> ModelSearch.contains(version.version().value(), part)).orElse(true)
@@ -147,8 +138,9 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                 && Condition.all(parameters, version.lineage().parameters());
     }
 
-    private boolean matches(VersionEntry entry) {
-        return Condition.all(tags, entry.tags()) && (stages.isEmpty() || stages.contains(entry.stages().overall()));
+    private boolean hasTags(RegistryState state, ModelVersion version) {
+        return tags.isEmpty() || state.get(Table.VERSION_DETAILS, Table.key(version.model(), version.version()))
+                .filter(details -> Condition.all(tags, details.tags())).isPresent();
     }
 
     private String position(ModelVersion version) {

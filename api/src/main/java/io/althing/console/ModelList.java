@@ -13,8 +13,12 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All models, served or not.
@@ -59,26 +63,55 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
     private static Found<ModelEntry> find(RegistryState state, Search search) {
         Order order = search.get("sort", Order::ofModels).orElse(Order.of("name"));
         Optional<String> name = search.from().filter(from -> search.get("sort").isEmpty() && !order.gave(from));
-        var fitting = new SomeModels(state,
+        var fitting = new SomeModels(state, search.get("region").map(region -> servedIn(state, region)),
                 model -> model.name().value().compareTo(name.orElse("")) > 0 && fits(state, model, search));
         return new ModelSearch(Optional.empty(), Optional.empty(), search.several("tag", Condition::onTag),
                 search.days(), order)
                 .page(fitting, name.isPresent() ? Optional.empty() : search.position(order), PAGE);
     }
 
-    /** The state without the other models, so that pages are full also by conditions that {@link ModelSearch} lacks. */
-    private record SomeModels(RegistryState whole, Predicate<Model> wanted) implements RegistryState {
+    private static NavigableSet<String> servedIn(RegistryState state, String region) {
+        return state.all(Table.TARGETS, "").stream()
+                .filter(target -> target.region().value().equals(region) && serves(target))
+                .map(target -> target.model().value()).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * The state without the other models, so that pages are full also by conditions that {@link ModelSearch} lacks.
+     *
+     * @param among if present, no other models are read
+     */
+    private record SomeModels(RegistryState whole, Optional<NavigableSet<String>> among,
+            Predicate<Model> wanted) implements RegistryState {
         @Override
         public <T> Optional<T> get(Table<T> table, String key) {
-            return whole.get(table, key).filter(this::shows);
+            return table.equals(Table.MODELS) && among.filter(names -> !names.contains(key)).isPresent()
+                    ? Optional.empty()
+                    : whole.get(table, key).filter(this::shows);
         }
 
         @Override
         public <T> List<RegistryState.Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
             return table.equals(Table.MODELS)
-                    ? TableScan.rows(whole, table, prefix, after).filter(row -> shows(row.value())).limit(limit)
+                    ? models(table, prefix, after).filter(row -> shows(row.value())).limit(limit)
                             .toList()
                     : whole.range(table, prefix, after, limit);
+        }
+
+        @Override
+        public List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
+            return table.equals(Table.MODELS)
+                    ? RegistryState.super.keys(table, prefix, after, limit)
+                    : whole.keys(table, prefix, after, limit);
+        }
+
+        private <T> Stream<RegistryState.Row<T>> models(Table<T> table, String prefix, Optional<String> after) {
+            return among
+                    .map(names -> names.tailSet(after.orElse(""), false).stream()
+                            .filter(name -> name.startsWith(prefix))
+                            .flatMap(name -> whole.get(table, name).map(row -> new RegistryState.Row<>(name, row))
+                                    .stream()))
+                    .orElseGet(() -> TableScan.rows(whole, table, prefix, after));
         }
 
         private boolean shows(Object row) {
@@ -91,9 +124,7 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
         return search.finds("owner", model.owner())
                 && (search.finds("q", name, model.description())
                         || model.name().title(state)
-                                .filter(title -> search.finds("q", name, title, model.description())).isPresent())
-                && search.get("region").map(region -> state.get(Table.TARGETS, Table.key(name, region))
-                        .filter(ModelList::serves).isPresent()).orElse(true);
+                                .filter(title -> search.finds("q", name, title, model.description())).isPresent());
     }
 
     private static boolean serves(ServingTarget target) {

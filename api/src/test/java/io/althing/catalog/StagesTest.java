@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.DeclaredStage;
-import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.TownSegment;
@@ -101,11 +100,29 @@ class StagesTest {
     @Test
     void a_segments_copy_of_a_quarantined_version_is_rolled_back() {
         TownSegment.created(town, "pro");
-        town.live(Town.V2);
-        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
 
-        assertThat(
-                VersionEntry.find(town.state(), new ModelName("digits.pro"), Town.V2).orElseThrow().stages().overall())
-                .isEqualTo(Stage.ROLLED_BACK);
+        assertThat(found(Stage.ROLLED_BACK)).containsExactlyInAnyOrder("digits v2", "digits.pro v2");
+    }
+
+    private List<String> found(Stage stage) {
+        return new VersionSearch(Optional.empty(), Optional.empty(), List.of(), Set.of(stage), List.of(), List.of(),
+                MadeOf.ANYTHING, Period.ALWAYS, Order.NEWEST_FIRST)
+                .page(town.state(), Optional.empty(), 1000).items().stream()
+                .map(entry -> entry.version().model() + " " + entry.version().version()).toList();
+    }
+
+    @Test
+    void declared_stages_are_found_among_hundreds_of_versions() {
+        List<DeclaredStage> inTurns = List.of(DeclaredStage.NONE, DeclaredStage.STAGING, DeclaredStage.ARCHIVED);
+        for (int number = 0; number < 900; number++) {
+            var version = new VersionId("n" + number);
+            town.does(OPERATOR, Town.version(version));
+            town.does(OPERATOR, new CatalogCommand.DeclareStage(DIGITS, version, inTurns.get(number % 3), false));
+        }
+
+        assertThat(found(Stage.STAGED)).hasSize(300);
+        assertThat(found(Stage.DEPRECATED)).hasSize(300);
     }
 }

@@ -85,7 +85,7 @@ class ManyModelsAndVersionsTest {
         }
         Map<String, Integer> read = new TreeMap<>();
         for (String path : List.of("", "/models", "/versions", "/models/digits", "/models/digits/edit",
-                "/models/digits/register",
+                "/models/digits/register", "/versions?stage=rolled-back", "/models?region=ap-south",
                 "/models/digits/versions/v1", "/models/digits/versions/n1000/delete",
                 "/models/digits/compare?a=v1&b=n1000")) {
             rows.set(0);
