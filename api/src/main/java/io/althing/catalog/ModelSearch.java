@@ -1,11 +1,11 @@
 package io.althing.catalog;
 
+import io.althing.registry.Hint;
 import io.althing.registry.Index;
 import io.althing.registry.Model;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
-import io.althing.registry.TableScan;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -56,9 +56,16 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
             tagged.get().forEach(model -> named.accept(model.value()));
         } else if (!selection.filledFrom(state, from -> Index.models(state, from), created, named)) {
             boolean asStored = order.by() == Order.By.NAME && !order.descending();
-            TableScan.rows(state, Table.MODELS, "", selection.after().filter(last -> asStored))
+            state.scan(Table.MODELS, "", selection.after().filter(last -> asStored),
+                    hint(name.orElse("") + " " + owner.orElse("")))
                     .map(RegistryState.Row::value).takeWhile(model -> !(asStored && selection.full())).forEach(each);
         }
+    }
+
+    /** For models with these words, also in a title, which is in another row. */
+    public static Hint hint(String text) {
+        Hint words = Hint.words(text);
+        return (key, json) -> ModelName.mayHaveTitle(key) || words.mayMatch(key, json);
     }
 
     private String position(Model model) {

@@ -1,12 +1,14 @@
 package io.althing.catalog;
 
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Hint;
 import io.althing.registry.Index;
 import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
@@ -96,9 +98,12 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
             }
         } else if (!Index.complete(state)
                 || !listed(state, selection, ofModel, keyed)) {
+            Hint hint = Hint.words(name.orElse("") + " " + madeOf.code().orElse("") + " "
+                    + madeOf.dataset().map(Sha256::value).orElse(""));
             model.map(Stream::of).orElseGet(() -> TableScan.of(state, Table.MODELS, "")
                     .filter(row -> mayContribute(state, row, selection)).map(Model::name))
-                    .forEach(one -> TableScan.of(state, Table.VERSIONS, one + "/").forEach(each));
+                    .forEach(one -> state.scan(Table.VERSIONS, one + "/", Optional.empty(), hint)
+                            .map(RegistryState.Row::value).forEach(each));
         }
     }
 

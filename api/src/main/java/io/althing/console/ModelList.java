@@ -6,12 +6,12 @@ import io.althing.catalog.ModelEntry;
 import io.althing.catalog.ModelSearch;
 import io.althing.catalog.Order;
 import io.althing.http.ProblemException;
+import io.althing.registry.Hint;
 import io.althing.registry.Model;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.TableScan;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -63,7 +63,8 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
     private static Found<ModelEntry> find(RegistryState state, Search search) {
         Order order = search.get("sort", Order::ofModels).orElse(Order.of("name"));
         Optional<String> name = search.from().filter(from -> search.get("sort").isEmpty() && !order.gave(from));
-        var fitting = new SomeModels(state, search.get("region").map(region -> servedIn(state, region)),
+        var fitting = new SomeModels(state, ModelSearch.hint(search.text("q") + " " + search.text("owner")),
+                search.get("region").map(region -> servedIn(state, region)),
                 model -> model.name().value().compareTo(name.orElse("")) > 0 && fits(state, model, search));
         return new ModelSearch(Optional.empty(), Optional.empty(), search.several("tag", Condition::onTag),
                 search.days(), order)
@@ -81,7 +82,7 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
      *
      * @param among if present, no other models are read
      */
-    private record SomeModels(RegistryState whole, Optional<NavigableSet<String>> among,
+    private record SomeModels(RegistryState whole, Hint hint, Optional<NavigableSet<String>> among,
             Predicate<Model> wanted) implements RegistryState {
         @Override
         public <T> Optional<T> get(Table<T> table, String key) {
@@ -111,7 +112,7 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
                             .filter(name -> name.startsWith(prefix))
                             .flatMap(name -> whole.get(table, name).map(row -> new RegistryState.Row<>(name, row))
                                     .stream()))
-                    .orElseGet(() -> TableScan.rows(whole, table, prefix, after));
+                    .orElseGet(() -> whole.scan(table, prefix, after, hint));
         }
 
         private boolean shows(Object row) {

@@ -97,6 +97,16 @@ class ListsTest {
     }
 
     @Test
+    void words_are_found_whatever_characters_they_have() {
+        region.propose(Town.OPERATOR,
+                new Command.CreateModel(new ModelName("odd"), "Größe \"XL\" in C:\\Data\n顧客", "ben"));
+
+        for (String word : List.of("GRÖßE", "\"xl\"", "c:\\data", "顧客")) {
+            assertThat(listed("/console/models?q=" + Search.encoded(word))).as(word).containsExactly("odd");
+        }
+    }
+
+    @Test
     void pages_of_models_join_without_gap_or_repetition_and_keep_the_search() {
         List<String> names = IntStream.range(100, 201).mapToObj(i -> "a-" + i).toList();
         names.forEach(name -> region.propose(Town.OPERATOR, new Command.CreateModel(new ModelName(name), "", "r&d")));

@@ -30,9 +30,13 @@ public record ModelName(String value) implements Comparable<ModelName> {
 
     /** The model's title. Only a name that {@link #of} can have made has one, so others cost no read. */
     public Optional<String> title(RegistryState state) {
-        return value.startsWith("-", value.length() - DIGITS - 1)
+        return mayHaveTitle(value)
                 ? state.get(Table.MODEL_DETAILS, value).flatMap(ModelDetails::title)
                 : Optional.empty();
+    }
+
+    public static boolean mayHaveTitle(String name) {
+        return name.startsWith("-", name.length() - DIGITS - 1);
     }
 
     @Override

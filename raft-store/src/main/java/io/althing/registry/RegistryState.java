@@ -2,6 +2,7 @@ package io.althing.registry;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A read-only view of the registry at one moment. Implementations differ in where it lies, never in what it says. */
 public interface RegistryState {
@@ -19,6 +20,11 @@ public interface RegistryState {
     /** The keys of a {@link #range}. */
     default List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
         return range(table, prefix, after, limit).stream().map(Row::key).toList();
+    }
+
+    /** Like {@link TableScan#rows}, but may leave out those that the hint rules out. */
+    default <T> Stream<Row<T>> scan(Table<T> table, String prefix, Optional<String> after, Hint hint) {
+        return TableScan.rows(this, table, prefix, after);
     }
 
     record Row<T>(String key, T value) {}

@@ -29,7 +29,8 @@ public final class TableScan {
         return pages((last, limit) -> state.keys(table, prefix, last, limit), key -> key, after);
     }
 
-    private static <T> Stream<T> pages(BiFunction<Optional<String>, Integer, List<T>> read, Function<T, String> key,
+    /** @param read gives up to so many items after a key */
+    public static <T> Stream<T> pages(BiFunction<Optional<String>, Integer, List<T>> read, Function<T, String> key,
             Optional<String> after) {
         record Page<R>(List<R> rows, int limit) {}
         return Stream.iterate(new Page<>(read.apply(after, FIRST), FIRST), page -> !page.rows.isEmpty(), page -> {

@@ -1,5 +1,6 @@
 package io.althing.store;
 
+import io.althing.registry.Hint;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
 import io.althing.registry.Table;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +60,11 @@ final class ReadCache {
             public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
                 return read(new Query(Kind.ROWS, table.name(), prefix, after, limit), snapshot, index,
                         state -> state.range(table, prefix, after, limit));
+            }
+
+            @Override
+            public <T> Stream<Row<T>> scan(Table<T> table, String prefix, Optional<String> after, Hint hint) {
+                return new StoredState(snapshot, rows).scan(table, prefix, after, hint);
             }
 
             @Override

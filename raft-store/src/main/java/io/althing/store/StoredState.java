@@ -1,12 +1,16 @@
 package io.althing.store;
 
 import io.althing.codec.StateCodec;
+import io.althing.registry.Hint;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The registry's rows as they lie in a key-value view. */
 final class StoredState implements RegistryState {
@@ -50,6 +54,19 @@ final class StoredState implements RegistryState {
             bytesRead += found.getLast().length();
         }
         return Collections.unmodifiableList(found);
+    }
+
+    @Override
+    public <T> Stream<Row<T>> scan(Table<T> table, String prefix, Optional<String> after, Hint hint) {
+        return TableScan
+                .pages((last, limit) -> entries(table, prefix, last, limit),
+                        entry -> KeyLayout.keyOf(table, entry.key()), after)
+                .mapMulti((entry, found) -> {
+                    String key = KeyLayout.keyOf(table, entry.key());
+                    if (hint.mayMatch(key, new String(entry.value(), StandardCharsets.UTF_8))) {
+                        found.accept(new Row<>(key, rows.once(table, key, entry.value())));
+                    }
+                });
     }
 
     private List<KeyValue.Entry> entries(Table<?> table, String prefix, Optional<String> after, int limit) {

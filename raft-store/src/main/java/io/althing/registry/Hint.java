@@ -1,0 +1,24 @@
+package io.althing.registry;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Lets a scan pass over rows without decoding them. The reader must still check the rows that it gets. */
+public interface Hint {
+    /** @param json the row as it is stored */
+    boolean mayMatch(String key, String json);
+
+    /** For rows in whose texts each word of this text occurs, in any case. Only ASCII letters and digits count, which JSON writes as they are. */
+    static Hint words(String text) {
+        List<String> words = List.of(text.toLowerCase(Locale.ROOT).split("[^a-z0-9]+", -1));
+        return text.isBlank() ? (key, json) -> true : (key, json) -> {
+            String lower = json.toLowerCase(Locale.ROOT);
+            for (String word : words) {
+                if (!lower.contains(word)) {
+                    return false;
+                }
+            }
+            return true;
+        };
+    }
+}
