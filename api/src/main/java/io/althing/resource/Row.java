@@ -13,6 +13,7 @@ import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -35,6 +36,11 @@ record Row<T>(String noun, Function<RegistryState, Optional<T>> find, BiFunction
     static <T extends Record> Row<T> of(String noun, Table<T> table, String key, ToLongFunction<T> revision) {
         return new Row<>(noun + " '" + key + "'", state -> state.get(table, key), Wire::json, revision,
                 Optional.empty());
+    }
+
+    /** Without another row that has taken the name since. */
+    Row<T> only(Predicate<T> same) {
+        return new Row<>(noun, state -> find.apply(state).filter(same), show, revision, caching);
     }
 
     /** The row as it is. */

@@ -13,6 +13,7 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.vertx.core.Future;
 import java.util.Map;
+import java.util.Set;
 
 /** Versions of models. */
 final class VersionResource implements Resource {
@@ -34,7 +35,10 @@ final class VersionResource implements Resource {
         var command = call.command(Command.RegisterVersion.class, Map.of("model", call.path("model")),
                 Map.of("description", Json.string(""), "lineage", nothing, "metrics", nothing));
         return call.propose(command)
-                .compose(receipt -> Entries.row(command.model(), command.version()).after(call, receipt, 201));
+                .compose(receipt -> Entries.row(command.model(), command.version())
+                        .only(entry -> Set.copyOf(entry.version().artifacts()).equals(Set.copyOf(command.artifacts()))
+                                && entry.version().metrics().equals(command.metrics()))
+                        .after(call, receipt, 201));
     }
 
     private <T extends Command> Future<Answer> change(Call call, Class<T> type) {
