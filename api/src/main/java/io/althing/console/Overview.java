@@ -21,6 +21,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Dependencies;
+import io.althing.registry.rules.GovernedAlias;
 import io.althing.registry.rules.Leftovers;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Regions;
@@ -206,8 +207,12 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         return state.get(Table.VERSIONS, Table.key(alias.model(), alias.version()))
                 .filter(version -> version.quarantine().isPresent() && alias.revision() <= version.revision())
                 .map(version -> new Need("the alias " + alias.name() + " still points to " + alias.model() + " "
-                        + alias.version() + ", which is quarantined. To move or keep it: althing alias set "
-                        + alias.model() + " " + alias.name() + " VERSION", "/console/models/" + alias.model()));
+                        + alias.version() + ", which is quarantined. "
+                        + (GovernedAlias.of(state, alias.model()).equals(Optional.of(alias.name()))
+                                ? "It moves when another version is rolled out"
+                                : "To move or keep it: althing alias set " + alias.model() + " " + alias.name()
+                                        + " VERSION"),
+                        "/console/models/" + alias.model()));
     }
 
     /** The rollout that escalated because this one began while its rollback was watched; only its reason links the two. */

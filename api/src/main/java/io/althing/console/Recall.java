@@ -81,7 +81,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 : "the last good version that it served";
         return (regions.isEmpty()
                 ? "Every region stops serving " + version + " at once and returns to " + target + ". "
-                        + version + " is quarantined."
+                        + version + " will be quarantined."
                 : limited(version.value()))
                 + ofSegments()
                 + (bases.containsValue(version)
@@ -89,12 +89,19 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                         : "");
     }
 
+    /** What a person is told who is about to lift the version's quarantine. */
+    public String liftWords(VersionId version) {
+        return version + " may be rolled out again, and a rollback may return to it" + main
+                .map(model -> ", unless " + model + " has its files in quarantine: lift that there, too.").orElse(".");
+    }
+
     /** What a person is told who is about to stop serving the model. */
     public String stopWords() {
         return "No version of this model is served any more in " + (regions.isEmpty() ? "any region" : names(", "))
                 + main.map(model -> ", and its users return to their next segment or to " + model)
                         .orElse(", and requests for it fail")
-                + (segments ? ". Its segments are stopped too" : "") + ". Only a new rollout serves it again.";
+                + (segments ? ". Its segments are stopped too" : "")
+                + ". Only a new rollout serves it again. A stop is not a quarantine.";
     }
 
     private String ofSegments() {

@@ -56,10 +56,7 @@ record Renames(LogWalk log) {
         }
         return known.filter(found -> found.event() instanceof Event.VersionDeleted
                 || (found.event() instanceof Event.VersionRenamed e && e.version().value().equals(version)))
-                .or(() -> latest(Stream.of(
-                        last(Event.ModelRenamed.class, ofModel, Optional.empty(),
-                                event -> event.model().value().equals(model)),
-                        last(Event.ModelDeleted.class, ofModel, Optional.empty(), event -> true))))
+                .or(() -> departure(model, known.map(Renames::index)))
                 .map(found -> switch (found.event()) {
                     case Event.ModelRenamed e -> new StoryLine.Link("A model " + model + " was renamed to " + e.to(),
                             "/console/models/" + e.to() + (version.isEmpty() ? "" : "/versions/" + version));
@@ -71,6 +68,17 @@ record Renames(LogWalk log) {
                                     + " was deleted by " + found.happened().who(),
                             "/console/audit/" + index(found));
                 });
+    }
+
+    /** Several models may have had the name: the first that lost it after an audit entry, or else the last. */
+    private Optional<LogWalk.Found<?>> departure(String model, Optional<Long> after) {
+        EntryFilter named = EntryFilter.ALL.with(EntryField.MODEL, model);
+        Stream<LogWalk.Found<?>> all = Stream.concat(
+                log.back(Event.ModelRenamed.class, named, Optional.empty())
+                        .filter(found -> found.event().model().value().equals(model)).limit(MOST),
+                log.back(Event.ModelDeleted.class, named, Optional.empty()).limit(MOST));
+        Comparator<LogWalk.Found<?>> byAge = Comparator.comparingLong(Renames::index);
+        return after.isPresent() ? all.filter(found -> index(found) > after.get()).min(byAge) : all.max(byAge);
     }
 
     private <E extends Event> Optional<LogWalk.Found<?>> last(Class<E> type, EntryFilter filter, Optional<Long> start,

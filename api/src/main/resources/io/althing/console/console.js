@@ -198,7 +198,7 @@ async function unseenQuarantine(button, body) {
     headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(PATIENCE),
   }).then(answer => answer.ok ? answer.json() : answer.status === 401 && {}).catch(() => undefined);
   const doubt = `This node does not say whether ${version} is quarantined by now; your reason would override that.`;
-  if (!now) return shown.includes(doubt) ? undefined : `${shown} ${doubt}`;
+  if (!now) return shown.includes(doubt) ? undefined : doubt;
   return now.quarantine && !shown.includes(now.quarantine) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
 }
 
@@ -209,8 +209,18 @@ async function unseenStop(button, body) {
   const stopped = (await read(`/v1/models/${model}/serving?consistency=local`))?.items?.filter(target => !target.stable).map(target => target.region)
     .filter(region => regions.includes(region) && !button.dataset.unserved?.split(' ').includes(region));
   const shown = dialog.querySelector('#ask-what').textContent;
-  const news = `By now ${model} is not served in ${stopped?.join(', ')}, so all users there get ${version} at once, without a canary.`;
-  return stopped?.length && !shown.includes(news) ? `${shown} ${news}` : undefined;
+  const news = stopped ? `By now ${model} is not served in ${stopped.join(', ')}, so all users there get ${version} at once, without a canary.`
+    : `This node does not say whether ${model} was stopped meanwhile; all users would then get ${version} at once.`;
+  return stopped?.length !== 0 && !shown.includes(news) ? news : undefined;
+}
+
+// An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing.
+async function unseenLoss(button) {
+  if (!button.dataset.post.endsWith('/abort')) return undefined;
+  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(2000)}).then(answer => answer.text()).catch(() => '');
+  const now = new DOMParser().parseFromString(page, 'text/html').querySelector('[data-post$="/abort"]')?.dataset.what ?? '';
+  const shown = dialog.querySelector('#ask-what').textContent;
+  return now.match(/\S+ will serve no version of \S+/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
 }
 
 async function send() {
@@ -227,12 +237,13 @@ async function send() {
   ok.disabled = true;
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = await unseenQuarantine(pressed, body) ?? await unseenStop(pressed, body);
+  const news = (await Promise.all([unseenQuarantine, unseenStop, unseenLoss].map(check => check(pressed, body)))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
-  if (starts && (!dialog.open || sent !== request)) return;
+  if ((starts || post.endsWith('/abort')) && (!dialog.open || sent !== request)) return;
   if (news) {
-    dialog.querySelector('#ask-what').textContent = news;
-    fault.textContent = 'Cancel, or press again to roll it out all the same';
+    const what = dialog.querySelector('#ask-what');
+    what.textContent = starts ? `${what.textContent} ${news}`.trim() : news;
+    fault.textContent = `Cancel, or press again to ${starts ? 'roll it out' : 'end it'} all the same`;
     ok.disabled = false;
     return;
   }
@@ -251,6 +262,7 @@ async function send() {
     reopen();
     fault.textContent = failure(answer, said, sent.unsettled);
     sent.unsettled ||= leavesOpen(answer, said) && sent.key;
+    if (post.endsWith('/rollback') && answer?.status === 409 && !sent.unsettled) dialog.querySelector('#ask-what').textContent = 'This request has rolled nothing back and quarantined nothing.';
     if (said?.rule === 'rolled-back-already' && !JSON.parse(body).version) offerServed(said.detail);
   } else if (post.endsWith('/rollback')) {
     await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);

@@ -219,6 +219,24 @@ class RollbackDialogTest {
     }
 
     @Test
+    void an_abort_asks_again_if_a_region_would_by_now_be_left_with_nothing() throws Exception {
+        press(Town.OPERATOR.id(), Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0), "Abort");
+        changesGet("new Response('{}')");
+        browser.value(
+                """
+                        const real = fetch;
+                        window.fetch = async (to, how) => to !== location.href ? real(to, how)
+                            : new Response((await (await real(to, how)).text()).replace('digits v1 to everybody', 'no version of digits any more'));
+                        0""");
+        browser.value(CONFIRM);
+        browser.await(ANSWERED);
+
+        assertThat(browser.value("document.querySelector('#ask-what').textContent").asText())
+                .contains("eu-west will serve no version");
+        assertThat(browser.value("keys.length").asInt()).isZero();
+    }
+
+    @Test
     void an_abort_names_no_region_outside_the_rollout_that_is_late_with_another_version() throws Exception {
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
         var next = new VersionId("v3");

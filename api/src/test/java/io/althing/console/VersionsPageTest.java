@@ -148,6 +148,8 @@ class VersionsPageTest {
 
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
         assertThat(missing("/console/models/digits/versions/mistyped")).doesNotContain("was renamed");
+        region.propose(Town.OPERATOR, new CatalogCommand.DeleteModel(Town.DIGITS, ""));
+        assertThat(missing("/console/models/digits/versions/v3")).contains("/console/models/figures/versions/v3");
     }
 
     @Test
