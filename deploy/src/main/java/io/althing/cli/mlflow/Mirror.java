@@ -81,6 +81,11 @@ final class Mirror {
         passes++;
         SortedSet<String> names = Registered.names(copy.from());
         names.addAll(seen.keySet());
+        if (passes == 1) {
+            warnOfOthers("models", Registered.all(copy.to())
+                    .filter(model -> !copy.importing() || source.equals(Registered.tags(model).get(Registered.FROM)))
+                    .map(model -> model.path("name").asText()).filter(name -> !names.contains(name)));
+        }
         Map<String, Registered> ensembles = new TreeMap<>();
         for (String name : names) {
             attempt(name, () -> Registered.read(copy.from(), name).ifPresentOrElse(now -> {
@@ -214,6 +219,13 @@ final class Mirror {
         leaving.sort(Comparator.comparing(pair -> !pair.getKey().path(STAGE).asText().equals("Production")));
         leaving.forEach(pair -> {
             long number = pair.getKey().path("version").asLong();
+            List<Long> successors = now.versions().entrySet().stream()
+                    .filter(each -> !differs(STAGE, each.getValue(), pair.getValue())).map(Map.Entry::getKey).toList();
+            if (!inUse(pair.getKey()) && !successors.isEmpty() && Collections.disjoint(successors, copied)) {
+                problems.add(name + " " + number + ": it stays in " + pair.getValue().path(STAGE).asText()
+                        + " until version " + successors.getLast() + " is copied");
+                return;
+            }
             attempt(name + " " + number, () -> update(before.versions().getOrDefault(number, JsonNodes.object()),
                     pair.getKey(), pair.getValue()));
         });
@@ -222,17 +234,27 @@ final class Mirror {
 
     /** The source may have deleted them while nothing followed it. */
     private void warnOfOthers(String name, Registered before, Registered there) {
-        String others = Stream.concat(
-                there.versions().entrySet().stream().filter(each -> !before.versions().containsKey(each.getKey()))
-                        .map(each -> "version " + each.getKey()
-                                + (inUse(each.getValue()) ? " in " + each.getValue().path(STAGE).asText() : "")),
-                there.aliases().keySet().stream().filter(alias -> !before.aliases().containsKey(alias))
-                        .map(alias -> "alias " + alias))
-                .collect(Collectors.joining(", "));
+        Stream<String> ofVersions = there.versions().entrySet().stream().flatMap(each -> Optional
+                .ofNullable(before.versions().get(each.getKey()))
+                .map(known -> otherTags(known, each.getValue()).map(tag -> tag + " of version " + each.getKey()))
+                .orElseGet(() -> Stream.of("version " + each.getKey()
+                        + (inUse(each.getValue()) ? " in " + each.getValue().path(STAGE).asText() : ""))));
+        Stream<String> aliases = there.aliases().keySet().stream().filter(alias -> !before.aliases().containsKey(alias))
+                .map(alias -> "alias " + alias);
+        warnOfOthers("of " + name,
+                Stream.of(ofVersions, aliases, otherTags(before.model(), there.model())).flatMap(each -> each));
+    }
+
+    private void warnOfOthers(String which, Stream<String> items) {
+        String others = items.collect(Collectors.joining(", "));
         if (!others.isEmpty()) {
-            copy.progress().accept("warning: only the destination has these of " + name + ": " + others
+            copy.progress().accept("warning: only the destination has these " + which + ": " + others
                     + ". Delete what clients are not to load");
         }
+    }
+
+    private static Stream<String> otherTags(JsonNode known, JsonNode there) {
+        return tags(there).keySet().stream().filter(Predicate.not(tags(known)::containsKey)).map(key -> "tag " + key);
     }
 
     private static boolean inUse(JsonNode version) {

@@ -30,8 +30,13 @@ record Registered(JsonNode model, SortedMap<Long, JsonNode> versions) {
     private static final long CLOCKS_APART_MILLIS = 60_000;
     private static final String PROMPTS = "tag.`" + Prompts.MARK + "` = 'true'";
 
+    static Stream<JsonNode> all(Server server) {
+        return Stream.of("", PROMPTS)
+                .flatMap(filter -> server.search("registered-models", filter, "name ASC").stream());
+    }
+
     static SortedSet<String> names(Server server) {
-        return Stream.of("", PROMPTS).flatMap(filter -> server.search("registered-models", filter, "name ASC").stream())
+        return all(server)
                 .map(model -> model.path("name").asText()).collect(Collectors.toCollection(TreeSet::new));
     }
 

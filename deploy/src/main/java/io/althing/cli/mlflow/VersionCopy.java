@@ -153,7 +153,8 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
         return importing && run.matches()
                 ? from.find("runs/get?run_id=" + Server.encoded(run.group(1)))
                         .map(known -> known.at("/run/info/artifact_uri").asText() + run.group(2))
-                        .filter(resolved -> proxied(resolved).filter(path -> !from.files(path).isEmpty()).isPresent())
+                        .filter(resolved -> proxied(resolved)
+                                .filter(path -> !from.files(path).isEmpty() || isFile(path)).isPresent())
                         .orElse(location)
                 : location;
     }
@@ -199,12 +200,16 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
     }
 
     /** The proxy lists nothing for a file and for a missing folder alike; only the parent's list tells them apart. */
-    private Optional<String> single(String path, String folder, Path temporary) throws IOException {
+    private boolean isFile(String path) {
         int slash = path.lastIndexOf('/');
-        String name = path.substring(slash + 1);
-        if (from.files(path.substring(0, Math.max(0, slash))).valueStream()
-                .noneMatch(file -> file.path("path").asText().equals(name) && !file.path("is_dir").asBoolean())
-                || !from.download(path, temporary)) {
+        return from.files(path.substring(0, Math.max(0, slash))).valueStream()
+                .anyMatch(file -> file.path("path").asText().equals(path.substring(slash + 1))
+                        && !file.path("is_dir").asBoolean());
+    }
+
+    private Optional<String> single(String path, String folder, Path temporary) throws IOException {
+        String name = path.substring(path.lastIndexOf('/') + 1);
+        if (!isFile(path) || !from.download(path, temporary)) {
             return Optional.empty();
         }
         to.upload(folder + "/" + name, temporary);

@@ -2,25 +2,17 @@ package io.althing.cli.mlflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.cli.Commands;
 import io.althing.client.JsonNodes;
-import io.althing.client.Tokens;
-import io.althing.client.UserError;
-import io.althing.local.Await;
 import io.althing.node.EmbeddedNodes;
 import io.althing.registry.ModelName;
-import io.althing.web.FreePorts;
-import io.althing.web.Http;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,35 +32,13 @@ class MirrorTest {
     MirrorTest(@TempDir Path home) throws Exception {
         this.home = home;
         this.nodes = new EmbeddedNodes(home);
-        this.stock = started("stock");
-        this.ours = started("ours");
+        this.stock = OneNode.started(nodes, home, "stock", JsonNodes.object());
+        this.ours = OneNode.started(nodes, home, "ours", JsonNodes.object());
     }
 
     @AfterEach
     void close() {
         nodes.close();
-    }
-
-    private Server started(String name) throws IOException, InterruptedException {
-        int port = FreePorts.consecutive(2);
-        Path town = home.resolve(name);
-        assertThat(Commands.run("cluster", "init", town.toString(), "--cluster-id", name, "--seed",
-                "us-1.us@127.0.0.1:" + port)).isZero();
-        Path config = town.resolve("machines/us-1/node.json");
-        JsonNode json = JsonNodes.mapper().readTree(Files.readString(config).replace("0.0.0.0", "127.0.0.1"));
-        ((ObjectNode) json.get("api")).put("plaintext", true);
-        Files.writeString(config, json.toPrettyString());
-        nodes.start(name + "/machines/us-1");
-        Optional<String> bearer = Tokens.read(town.resolve("tokens.json")).of("admin").map(token -> "Bearer " + token);
-        var server = new Server("http://127.0.0.1:" + (port + 1), Http.client(), () -> bearer);
-        Await.fixed().until("the node", Duration.ofMinutes(2), () -> {
-            try {
-                return Registered.names(server).isEmpty();
-            } catch (UserError notYet) {
-                return false;
-            }
-        });
-        return server;
     }
 
     private static void write(Server server, String method, String path, String... fields) {
@@ -200,5 +170,29 @@ class MirrorTest {
         write(stock, "PATCH", "registered-models/update", "description", "changed");
         assertThat(following.pass().problems()).isEmpty();
         assertThat(at(ours).versions()).isEmpty();
+    }
+
+    @Test
+    void a_stage_keeps_its_version_while_the_successor_is_refused_and_what_the_source_has_lost_is_named() {
+        write(stock, "POST", "registered-models/create");
+        write(stock, "POST", "registered-models/create", "name", "gone");
+        write(stock, "POST", "model-versions/create", "source", "s3://1");
+        write(stock, "POST", "model-versions/transition-stage", "version", "1", "stage", "Production");
+        write(stock, "POST", "model-versions/set-tag", "version", "1", "key", "approved", "value", "yes");
+        importing(false).pass();
+        write(ours, "POST", "model-versions/create", "source", "s3://ours");
+        write(stock, "POST", "model-versions/create", "source", "s3://2");
+        write(stock, "POST", "model-versions/transition-stage", "version", "2", "stage", "Production");
+        write(stock, "POST", "model-versions/transition-stage", "version", "1", "stage", "Archived");
+        write(stock, "DELETE", "model-versions/delete-tag", "version", "1", "key", "approved");
+        write(stock, "DELETE", "registered-models/delete", "name", "gone");
+        List<String> said = new ArrayList<>();
+
+        said.addAll(
+                new Mirror(new VersionCopy(stock, ours, true, said::add), "stock", "ours", false).pass().problems());
+
+        assertThat(String.join("\n", said)).contains("these models: gone", "tag approved of version 1",
+                "stays in Production");
+        assertThat(at(ours).versions().firstEntry().getValue().path("current_stage").asText()).isEqualTo("Production");
     }
 }
