@@ -25,7 +25,7 @@ final class MlflowErrors {
     static byte[] body(Problem problem) {
         return CanonicalJson.write(Json.object(Map.of("error_code", Json.string(code(problem)), "message",
                 Json.string(Problem.whole(problem.kind().equals("authentication-required")
-                        ? "this needs a token: set MLFLOW_TRACKING_TOKEN, or MLFLOW_TRACKING_PASSWORD with any user name"
+                        ? "this needs a token: set MLFLOW_TRACKING_TOKEN, or MLFLOW_TRACKING_PASSWORD with any user name; in Java, use BasicMlflowHostCreds"
                         : problem.detail())))));
     }
 

@@ -9,6 +9,7 @@ import io.althing.registry.AliasName;
 import io.althing.registry.Command;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.rules.GovernedAlias;
@@ -88,10 +89,22 @@ final class Aliases {
         return Stream.of(Table.ACTIVE_ROLLOUTS, Table.LATEST_ROLLOUTS)
                 .flatMap(table -> state.get(table, version.model().value()).stream())
                 .flatMap(named -> state.get(Table.ROLLOUTS, named.rollout().value()).stream()).limit(1)
-                .anyMatch(rollout -> rollout.version().equals(version.version()) && switch (rollout.state()) {
-                    case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING -> true;
-                    case ROLLING_BACK, ROLLED_BACK, RECOVERED, ESCALATED, ABORTED, SUCCEEDED, SUCCEEDED_PARTLY -> false;
-                });
+                .anyMatch(rollout -> rollout.version().equals(version.version()) && reachesAll(state, rollout)
+                        && switch (rollout.state()) {
+                            case AWAITING_APPROVAL, RUNNING, PAUSED, MONITORING -> true;
+                            case ROLLING_BACK, ROLLED_BACK, RECOVERED, ESCALATED, ABORTED, SUCCEEDED,
+                                    SUCCEEDED_PARTLY ->
+                                false;
+                        });
+    }
+
+    /** A rollout in some regions would not move the alias. */
+    private static boolean reachesAll(RegistryState state, Rollout rollout) {
+        return state.all(Table.TARGETS, rollout.model() + "/").stream()
+                .filter(target -> target.stable().isPresent() && !target.names(rollout.version())
+                        && !rollout.scope().contains(target.region()))
+                .flatMap(target -> state.get(Table.REGIONS, target.region().value()).stream())
+                .allMatch(region -> region.absent() || region.paused());
     }
 
     static Future<Json> delete(Exchange exchange) {

@@ -28,16 +28,19 @@ public final class MlflowResource implements Resource {
     private static final String VERSIONS = "model-versions/";
 
     private final ApiContext api;
+    private final ArtifactStore artifacts;
     private final MlflowWebhooks deliveries;
     private final Registrations registrations;
     private final Aliases aliases;
     private final Hooks hooks;
 
     /** @param webhooksAnywhere whether webhooks may send into private networks */
-    public MlflowResource(ApiContext api, ArtifactStore artifacts, boolean webhooksAnywhere) {
+    public MlflowResource(ApiContext api, ArtifactStore artifacts, boolean webhooksAnywhere,
+            Optional<TrackingServer> tracking) {
+        this.artifacts = artifacts;
         this.api = api;
         this.deliveries = new MlflowWebhooks(api, webhooksAnywhere);
-        this.registrations = new Registrations(artifacts, api.clock());
+        this.registrations = new Registrations(artifacts, tracking, api.clock());
         this.aliases = new Aliases(api);
         this.hooks = new Hooks(api, deliveries);
     }
@@ -101,7 +104,7 @@ public final class MlflowResource implements Resource {
         json.put("GET " + VERSIONS + "get", Versions::get);
         json.put("PATCH " + VERSIONS + "update", Versions::update);
         json.put("DELETE " + VERSIONS + "delete", Versions::delete);
-        json.put("GET " + VERSIONS + "get-download-uri", Versions::location);
+        json.put("GET " + VERSIONS + "get-download-uri", exchange -> Versions.location(exchange, artifacts));
         json.put("POST " + VERSIONS + "transition-stage", Versions::transition);
         json.put("POST " + VERSIONS + "set-tag", Versions::setTag);
         json.put("DELETE " + VERSIONS + "delete-tag", Versions::deleteTag);

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -53,6 +54,7 @@ final class Registrations {
     private static final int REMEMBERED = 10_000;
 
     private final ArtifactStore artifacts;
+    private final Optional<TrackingServer> tracking;
     private final InstantSource clock;
     /** The number that each request was last answered with, on a connection that was open. */
     private final LinkedHashMap<Sha256, Long> answered = new LinkedHashMap<>();
@@ -66,7 +68,8 @@ final class Registrations {
 
     private record Result(long number, Json answer) {}
 
-    Registrations(ArtifactStore artifacts, InstantSource clock) {
+    Registrations(ArtifactStore artifacts, Optional<TrackingServer> tracking, InstantSource clock) {
+        this.tracking = tracking;
         this.artifacts = artifacts;
         this.clock = clock;
     }
@@ -84,11 +87,15 @@ final class Registrations {
                             Message.of("model_version", view.show(version, List.of()))))
                     .orElseThrow(
                             () -> Refusals.notFound("The version was registered, and deleted or renamed meanwhile."));
-            plan.source().original().ifPresent(this::requireHeld);
+
             return isRetry(call, request, plan)
                     ? exchange.read(result)
-                    : modelFile(call, plan.source())
-                            .compose(file -> exchange.write(command(exchange, plan, file, request),
+                    : plan.source().original().map(original -> requireHeld(call, original))
+                            .orElseGet(Future::succeededFuture)
+                            .compose(held -> modelFile(call, plan.source()))
+                            .compose(file -> logged(exchange, plan)
+                                    .map(logged -> command(exchange, plan, file, logged, request)))
+                            .compose(command -> exchange.write(command,
                                     plan.earlier().map(VersionDetails::number).orElse(0L)))
                             .compose(receipt -> exchange.readBack(receipt, result));
         })).map(result -> {
@@ -99,26 +106,45 @@ final class Registrations {
         });
     }
 
-    private static Plan plan(Exchange exchange, View view, Sha256 request) {
+    private Plan plan(Exchange exchange, View view, Sha256 request) {
         String address = exchange.fields().text(FILES).orElse(exchange.fields().required("source"));
         ModelName model = Models.named(exchange, view);
+        if (tracking.isPresent()) {
+            // only those who may write make the node ask the tracking server
+            exchange.requireRight(view,
+                    new CatalogCommand.EditModel(model, Optional.empty(), Optional.empty(), List.of(), List.of()));
+        }
         Source source = Source.of(view, exchange.origin(), address);
         Optional<VersionDetails> earlier = VersionDetails.requested(view.state(), model, request);
         return new Plan(model, source, earlier, earlier.isPresent() && earlier.equals(view.newest(model)),
                 earlier.filter(version -> view.row(version).artifacts().equals(source.files())
-                        && version.origin().location().equals(source.location())).isPresent());
+                        && (Source.loggedModel(address).isPresent()
+                                || version.origin().location().equals(source.location())))
+                        .isPresent());
     }
 
     /** A copy without bytes would be the newest version, for which retention gives up a whole one. */
-    private void requireHeld(ModelVersion original) {
-        if (!original.artifacts().isEmpty() && original.verifiedIn().isEmpty()) {
-            String why = "No region has confirmed that it holds the files of " + original.model() + " "
-                    + original.version() + ".";
-            throw original.createdAt().plus(Aliases.COPYING).isAfter(clock.instant())
-                    ? Refusals.later(why)
-                    : Refusals.invalid(why
-                            + " If retention has deleted them, give it an alias and store them again with althing artifact put.");
+    private Future<Void> requireHeld(Call call, ModelVersion original) {
+        String why = "No region has confirmed that it holds the files of " + original.model() + " " + original.version()
+                + ".";
+        if (!original.artifacts().isEmpty() && original.verifiedIn().isEmpty()
+                && original.createdAt().plus(Aliases.COPYING).isAfter(clock.instant())) {
+            throw Refusals.later(why);
         }
+        return Versions.held(call, artifacts, original).compose(held -> held
+                ? Future.succeededFuture()
+                : Future.failedFuture(Refusals.invalid(why
+                        + " If retention has deleted them, give it an alias and store them again with althing artifact put.")));
+    }
+
+    /** What the tracking server knows of a logged model whose files are not here. An import brings that along. */
+    private Future<Optional<TrackingServer.Logged>> logged(Exchange exchange, Plan plan) {
+        Duration patience = exchange.call().left().dividedBy(2);
+        return tracking.filter(any -> plan.source().files().isEmpty() && exchange.fields().text(FILES).isEmpty())
+                .flatMap(server -> Source.loggedModel(exchange.fields().required("source")).map(id -> exchange.call()
+                        .here(CompletableFuture.supplyAsync(() -> server.find(id, patience),
+                                Thread::startVirtualThread))))
+                .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 
     private boolean isRetry(Call call, Sha256 request, Plan plan) {
@@ -166,7 +192,8 @@ final class Registrations {
         return Stream.of(text.split(",", -1)).map(String::strip).map(Dependency::new).toList();
     }
 
-    private static Command command(Exchange exchange, Plan plan, ModelFile file, Sha256 request) {
+    private static Command command(Exchange exchange, Plan plan, ModelFile file, Optional<TrackingServer.Logged> logged,
+            Sha256 request) {
         Fields fields = exchange.fields();
         Optional<ModelVersion> original = plan.source().original();
         Lineage known = original.map(ModelVersion::lineage).orElseGet(Lineage::unknown);
@@ -174,7 +201,8 @@ final class Registrations {
         boolean foreign = original.filter(version -> !version.model().equals(plan.model())).isPresent();
         var lineage = new Lineage(known.dataset(), known.trainer().or(file::trainer),
                 original.filter(version -> version.model().equals(plan.model())).map(ModelVersion::version),
-                fields.text("run_id").or(known::run).or(file::run), known.code(), known.parameters(), known.datasets(),
+                fields.text("run_id").or(known::run).or(file::run).or(() -> logged.flatMap(TrackingServer.Logged::run)),
+                known.code(), known.parameters(), known.datasets(),
                 tagged(fields, FEATURES, Registrations::dependencies).or(known::features),
                 tagged(fields, COMPONENTS, Registrations::dependencies).or(known::components),
                 tagged(fields, BASE, VersionId::new).or(known::base).filter(base -> !foreign));
@@ -188,7 +216,7 @@ final class Registrations {
                 plan.source().files(), schema, lineage,
                 original.map(ModelVersion::metrics).orElseGet(TreeMap::new),
                 new Origin(fields.text("source"),
-                        plan.source().location()
+                        plan.source().location().or(() -> logged.map(TrackingServer.Logged::location))
                                 .or(() -> fields.text(FILES).filter(elsewhere -> plan.source().files().isEmpty())),
                         fields.text("run_link"),
                         fields.text("model_id"), Optional.of(request)),

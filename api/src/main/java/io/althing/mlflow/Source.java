@@ -50,12 +50,20 @@ record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<St
                 : ELSEWHERE;
     }
 
+    /** The id of the logged model that the address names. */
+    static Optional<String> loggedModel(String address) {
+        return Optional.of(LOGGED.matcher(address)).filter(Matcher::matches).map(found -> found.group(1));
+    }
+
     /** Another host may be another node, or somebody else's server: only an id in the path tells that the folder is ours. */
     private static Source proxied(View view, String path, boolean here) {
         Source found = ELSEWHERE;
         if (path.startsWith(View.VERSIONS)) {
-            found = view.state().get(Table.VERSION_DETAILS, path.substring(View.VERSIONS.length()))
-                    .filter(version -> here)
+            found = view.state()
+                    .get(Table.VERSION_DETAILS,
+                            path.substring(View.VERSIONS.length()).replaceFirst("(?s)^([^/]+/[^/]+)/.*", "$1"))
+                    .filter(version -> here && (path.equals(StoredFile.folderOf(version.model(), version.version()))
+                            || decoded(view.location(version)).endsWith("/" + path)))
                     .map(version -> copy(view, version)).orElse(ELSEWHERE);
         } else if (here || WITH_ID.matcher(path).find()) {
             found = uploaded(view, path);
@@ -103,7 +111,7 @@ record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<St
     }
 
     /** Clients follow the address with their own rights. */
-    private static void requireInside(String address) {
+    static void requireInside(String address) {
         if (address.length() > 4096) {
             throw Refusals.invalid("Invalid model version source: it has more than 4096 characters.");
         }
@@ -117,7 +125,7 @@ record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<St
         }
     }
 
-    private static String decoded(String text) {
+    static String decoded(String text) {
         return ESCAPES.matcher(text).replaceAll(
                 escapes -> Matcher.quoteReplacement(URLDecoder.decode(escapes.group(), StandardCharsets.UTF_8)));
     }

@@ -1,6 +1,8 @@
 package io.althing.mlflow;
 
+import io.althing.artifacts.ArtifactStore;
 import io.althing.audit.json.Json;
+import io.althing.http.Call;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.DeclaredStage;
@@ -10,6 +12,7 @@ import io.althing.registry.VersionDetails;
 import io.althing.store.Receipt;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -21,14 +24,21 @@ final class Versions {
         return exchange.read(view -> show(view, view.version(exchange.fields())));
     }
 
-    static Future<Json> location(Exchange exchange) {
+    static Future<Json> location(Exchange exchange, ArtifactStore artifacts) {
         return exchange.read(view -> {
             VersionDetails version = view.version(exchange.fields());
-            ModelVersion row = view.row(version);
-            return new Message().text("artifact_uri", view.location(version))
-                    .with("althing_unconfirmed", Json.bool(!row.artifacts().isEmpty() && row.verifiedIn().isEmpty()))
-                    .json();
-        });
+            return Map.entry(view.location(version), view.row(version));
+        }).compose(found -> held(exchange.call(), artifacts, found.getValue())
+                .map(held -> new Message().text("artifact_uri", found.getKey())
+                        .with("althing_unconfirmed", Json.bool(!held)).json()));
+    }
+
+    /** Whether a region vouches for the files or this node has them, as it does for stored files after retention has given the version up. */
+    static Future<Boolean> held(Call call, ArtifactStore artifacts, ModelVersion version) {
+        return version.artifacts().isEmpty() || !version.verifiedIn().isEmpty()
+                ? Future.succeededFuture(true)
+                : call.aside(
+                        () -> version.artifacts().stream().allMatch(file -> artifacts.size(file.digest()).isPresent()));
     }
 
     static Future<Json> update(Exchange exchange) {

@@ -149,8 +149,10 @@ final class View {
     /** A source that is a file is downloaded as one. */
     private String soleFile(VersionDetails version) {
         List<Artifact> files = row(version).artifacts();
+        String source = version.origin().source().orElse("");
         String name = "/" + files.getFirst().name();
-        return files.size() == 1 && version.origin().source().orElse("").endsWith(name) ? name : "";
+        String written = source.endsWith(name) ? name : source.substring(Math.max(0, source.lastIndexOf('/')));
+        return files.size() == 1 && (written.equals(name) || Source.decoded(written).equals(name)) ? written : "";
     }
 
     String source(VersionDetails version) {

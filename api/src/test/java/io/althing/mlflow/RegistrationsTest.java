@@ -13,6 +13,7 @@ import io.althing.registry.Proposal;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
@@ -23,7 +24,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -206,5 +209,17 @@ class RegistrationsTest {
         olga.version("prod", "models:/digits/2", base);
         assertThat(rows(Table.VERSIONS)).extracting(version -> version.lineage().base().isPresent())
                 .containsExactly(false, true, false);
+    }
+
+    @Test
+    void an_old_version_that_no_region_vouches_for_is_copied_while_the_node_has_its_file() throws IOException {
+        upload(Town.OPERATOR, "a b.pkl", "weights");
+        olga.version("digits", region.base() + View.FILES + FOLDER + "a%20b.pkl", "");
+        region.propose(Town.ADMIN, new CatalogCommand.Backdate(Town.DIGITS, Optional.of(new VersionId("1")),
+                Instant.EPOCH, Instant.EPOCH));
+
+        assertThat(olga.get("model-versions/get-download-uri?name=digits&version=1").getBoolean("althing_unconfirmed"))
+                .isFalse();
+        assertThat(location(olga.version("digits", location("1"), ""))).endsWith("/digits/2/a%20b.pkl");
     }
 }

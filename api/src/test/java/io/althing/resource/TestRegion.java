@@ -145,7 +145,7 @@ public final class TestRegion implements AutoCloseable {
                                         System::nanoTime),
                                 new LoneArchive(memory.audit(), data.resolve("cold"))),
                         new AgentPages(Peers.none(), InstantSource.system()),
-                        new MlflowResource(api, artifacts, true)));
+                        new MlflowResource(api, artifacts, true, Optional.empty())));
         checkpoints.start();
     }
 

@@ -143,7 +143,7 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
                 .toList();
         var api = new NodeConfig.Api("127.0.0.1", ports.api(region), peers, Optional.of(Path.of("node.token")),
                 Optional.of(Anonymous.AUDIT_LOG), Optional.empty(), Optional.empty(), List.of(), Optional.of(plaintext),
-                Optional.empty(), Optional.of(ports.pages(region)), Optional.of(true));
+                Optional.empty(), Optional.of(ports.pages(region)), Optional.of(true), Optional.empty());
         var audit = ConfigFiles.audit(Path.of("../keys/log.key"),
                 Optional.of(Path.of("../keys", region + ".cosigner.key")));
         return new NodeConfig(node(region), region.value(), Path.of("../genesis.json"), Path.of("node"),

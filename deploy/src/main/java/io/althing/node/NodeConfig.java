@@ -149,7 +149,7 @@ public record NodeConfig(String node, String region,
             List<URI> peers, Optional<Path> token, Optional<Anonymous> anonymous, Optional<Path> certificate,
             Optional<Path> key, List<String> certificateFor,
             Optional<Boolean> plaintext, Optional<SignOn> openId, Optional<Integer> loopback,
-            Optional<Boolean> mlflowWebhooksAnywhere) {
+            Optional<Boolean> mlflowWebhooksAnywhere, Optional<TrackingConfig> mlflowTracking) {
         private static final Pattern HOST_NAME = Pattern
                 .compile("(?![\\d.]+$)(?:(?!-)[\\p{Alnum}-]{1,63}(?<!-)(?:\\.(?!$)|$))+");
 
@@ -177,7 +177,7 @@ public record NodeConfig(String node, String region,
         private Api beside(Path file) {
             return new Api(host, port, peers, token.map(file::resolveSibling), anonymous,
                     certificate.map(file::resolveSibling), key.map(file::resolveSibling), certificateFor, plaintext,
-                    openId, loopback, mlflowWebhooksAnywhere);
+                    openId, loopback, mlflowWebhooksAnywhere, mlflowTracking.map(server -> server.beside(file)));
         }
     }
 

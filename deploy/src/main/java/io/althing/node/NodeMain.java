@@ -21,6 +21,7 @@ import io.althing.http.Settings;
 import io.althing.http.Ulids;
 import io.althing.http.Wire;
 import io.althing.mlflow.MlflowResource;
+import io.althing.mlflow.TrackingServer;
 import io.althing.planner.PlannerSettings;
 import io.althing.planner.RolloutPlanner;
 import io.althing.raft.FatalError;
@@ -236,9 +237,15 @@ public final class NodeMain implements AutoCloseable {
                                 config.storage().pricePerGibMonth()),
                         new ReplicationGroup(new RaftMembership(raft.raft()), replica),
                         checkpoints, new AuditServices(search, archive), new AgentPages(peers, clock),
-                        new MlflowResource(api, artifacts, config.api().mlflowWebhooksAnywhere().orElse(false)))));
+                        new MlflowResource(api, artifacts, config.api().mlflowWebhooksAnywhere().orElse(false),
+                                tracking(config)))));
         CertificateWatch.start(raft.raft(), certificates, checks, meters, server::reloadCertificate);
         checkpoints.start();
+    }
+
+    private static Optional<TrackingServer> tracking(NodeConfig config) throws ConfigException {
+        Optional<TrackingConfig> named = config.api().mlflowTracking();
+        return named.isPresent() ? Optional.of(named.get().server()) : Optional.empty();
     }
 
     private static Peers peers(NodeConfig config) throws ConfigException {
