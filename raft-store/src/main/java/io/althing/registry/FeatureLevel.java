@@ -152,7 +152,10 @@ public final class FeatureLevel {
     */
     public static final int SEGMENT_RULES = 24;
 
-    private static final int OF_BUILD = Math.max(SEGMENT_RULES, CommandRules.newest(Command.class));
+    /** From this level on, a rollback that names a stopped version quarantines it. */
+    public static final int STOPPED_VERSIONS = 25;
+
+    private static final int OF_BUILD = Math.max(STOPPED_VERSIONS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

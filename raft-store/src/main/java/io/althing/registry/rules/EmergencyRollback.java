@@ -72,7 +72,8 @@ final class EmergencyRollback {
                                         ? Optional.empty()
                                         : UnnamedVersion.onlyElsewhere(context, command, version)))
                 .or(() -> command.to().flatMap(to -> unfitGoal(context, model, sent, version, to)))
-                .or(() -> reach.regions().isEmpty() && sent.isEmpty() && !returns(context.state(), command, version)
+                .or(() -> reach.regions().isEmpty() && sent.isEmpty()
+                        && !Unserved.named(context.state(), command, version)
                         && SegmentRollbacks.regions(context.state(), command, version).isEmpty()
                                 ? Optional.of(nowhere(context.state(), command, version, reach.stuck()))
                                 : Optional.empty())
@@ -154,6 +155,12 @@ final class EmergencyRollback {
                     : RolloutEnd.names(Reach.regions(stuck)) + " served no other version of " + model
                             + " that never failed")
                     + ". To serve nothing: " + StopServing.command(model, stop) + (exact ? late : ""));
+        }
+        if (Unserved.formerly(state, command, version).findAny().isPresent()) {
+            return DecisionContext.notNow("rolled-back-already",
+                    model + " " + version + " is already out of service, but not quarantined" + late
+                            + ". To quarantine it: " + UnnamedVersion.naming(state, command, version.value())
+                            + another(state, command));
         }
         String where = command.regions().isEmpty() ? "everywhere" : "in " + RolloutEnd.names(command.regions());
         return DecisionContext.notNow("rolled-back-already", model + " " + version + " is already rolled back " + where
@@ -253,7 +260,7 @@ final class EmergencyRollback {
         List<Region> rid = Stream
                 .of(reach.regions().stream(), lingering(context, command, version),
                         SegmentRollbacks.regions(context.state(), command, version).stream(),
-                        returning(context.state(), command, version)
+                        Unserved.regions(context.state(), command, version)
                                 .filter(r -> !everywhere || reach.regions().isEmpty()))
                 .flatMap(regions -> regions).distinct().sorted().toList();
         story.add(new Event.ModelRolledBack(model, version, rid, command.reason(),
@@ -297,22 +304,6 @@ final class EmergencyRollback {
                 .filter(p -> ModelPolicies.of(story.state(), rollout, p).gates().requiresMonitored().contains(required))
                 .forEach(p -> story.add(new Event.RegionRolledBack(rollout.id(), p.region(), false, false,
                         p.lastCheck(), "waited for the monitoring in " + required + ", which a rollback ended early")));
-    }
-
-    /** Whether a person names a version that no region serves, and to which one would return. */
-    private static boolean returns(RegistryState state, Command.RollbackModel command, VersionId version) {
-        return command.version().isPresent()
-                && state.get(Table.VERSIONS, Table.key(command.model(), version))
-                        .filter(v -> v.quarantine().isEmpty() || !command.regions().isEmpty()).isPresent()
-                && returning(state, command, version).findAny().isPresent();
-    }
-
-    /** Regions asked for that serve another version now and would return to this one. */
-    private static Stream<Region> returning(RegistryState state, Command.RollbackModel command, VersionId version) {
-        return in(served(state, command.model()), command.regions()).stream()
-                .filter(t -> !t.names(version)
-                        && WayBack.served(state, t).stream().anyMatch(s -> s.version().equals(version)))
-                .map(ServingTarget::region);
     }
 
     /** Regions asked for that were told to leave the version before, and have not confirmed it. */

@@ -1,0 +1,48 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelVersion;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What a rollback can still do about a version that no region serves. */
+final class Unserved {
+    private Unserved() {}
+
+    /** Whether a person names such a version, and it could come back. */
+    static boolean named(RegistryState state, Command.RollbackModel command, VersionId version) {
+        return command.version().isPresent() && (!command.regions().isEmpty() || !quarantined(state, command, version))
+                && regions(state, command, version).findAny().isPresent();
+    }
+
+    /** The regions asked for that would return to the version; without any, those that had it {@link #formerly}. */
+    static Stream<Region> regions(RegistryState state, Command.RollbackModel command, VersionId version) {
+        List<Region> returning = EmergencyRollback
+                .in(EmergencyRollback.served(state, command.model()), command.regions()).stream()
+                .filter(t -> !t.names(version)
+                        && WayBack.served(state, t).stream().anyMatch(s -> s.version().equals(version)))
+                .map(ServingTarget::region).toList();
+        return returning.isEmpty() ? formerly(state, command, version) : returning.stream();
+    }
+
+    /** The regions whose stable version it was, if no region has it now and the command would quarantine it. */
+    static Stream<Region> formerly(RegistryState state, Command.RollbackModel command, VersionId version) {
+        List<ServingTarget> targets = state.all(Table.TARGETS, command.model() + "/");
+        boolean open = FeatureLevel.agreed(state) >= FeatureLevel.STOPPED_VERSIONS && command.regions().isEmpty()
+                && command.to().isEmpty()
+                && !quarantined(state, command, version) && targets.stream().noneMatch(target -> target.names(version));
+        return targets.stream().map(ServingTarget::region).filter(
+                region -> open && state.get(Table.SERVED, Table.key(command.model(), region, version)).isPresent());
+    }
+
+    private static boolean quarantined(RegistryState state, Command.RollbackModel command, VersionId version) {
+        return state.get(Table.VERSIONS, Table.key(command.model(), version)).flatMap(ModelVersion::quarantine)
+                .isPresent();
+    }
+}

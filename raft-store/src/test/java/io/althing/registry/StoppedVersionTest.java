@@ -1,0 +1,32 @@
+package io.althing.registry;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.rules.Regions;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StoppedVersionTest {
+    private final Town town = Town.serving();
+
+    @Test
+    void a_rollback_that_names_it_quarantines_it_and_serves_nothing_again() {
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "leaks"));
+        town.confirmAll();
+        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.empty())).detail()).contains("not quarantined",
+                "althing rollback digits v1");
+
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V1)));
+
+        assertThat(town
+                .refused(Town.OPERATOR,
+                        new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V1, List.of(), ""))
+                .detail()).contains("quarantined");
+        assertThat(town.target(Town.AP).stable()).isEmpty();
+        assertThat(Regions.leftWithNothing(town.state(), town.target(Town.AP))).isFalse();
+        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V1))).detail())
+                .contains("already rolled back");
+        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V2))).detail()).contains("never served");
+    }
+}
