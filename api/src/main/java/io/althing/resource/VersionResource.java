@@ -37,7 +37,8 @@ final class VersionResource implements Resource {
         return call.propose(command)
                 .compose(receipt -> Entries.row(command.model(), command.version())
                         .only(entry -> Set.copyOf(entry.version().artifacts()).equals(Set.copyOf(command.artifacts()))
-                                && entry.version().metrics().equals(command.metrics()))
+                                && entry.version().metrics().equals(command.metrics())
+                                && entry.version().lineage().run().equals(command.lineage().run()))
                         .after(call, receipt, 201));
     }
 

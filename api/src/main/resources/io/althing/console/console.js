@@ -206,7 +206,9 @@ async function unseenQuarantine(button, body) {
 async function unseenStop(button, body) {
   if (button.dataset.post !== '/v1/rollouts') return undefined;
   const {model, version, regions} = JSON.parse(body);
-  const stopped = (await read(`/v1/models/${model}/serving?consistency=local`))?.items?.filter(target => !target.stable).map(target => target.region)
+  const serving = await read(`/v1/models/${model}/serving?consistency=local`);
+  if (serving?.status === 401) return undefined;
+  const stopped = serving?.items?.filter(target => !target.stable).map(target => target.region)
     .filter(region => regions.includes(region) && !button.dataset.unserved?.split(' ').includes(region));
   const shown = dialog.querySelector('#ask-what').textContent;
   const news = stopped ? `By now ${model} is not served in ${stopped.join(', ')}, so all users there get ${version} at once, without a canary.`
@@ -223,6 +225,15 @@ async function unseenLoss(button) {
   return now.match(/\S+ will serve no version of \S+/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
 }
 
+// The version may have failed again since the page was made.
+async function unseenFailure({dataset: {post}}) {
+  if (!post.endsWith('/lift-quarantine')) return undefined;
+  const now = await read(post.replace(/\/[^/]+$/, '?consistency=local'));
+  const words = text => text.replace(/\s+/g, ' ');
+  return now?.quarantine && !words(dialog.querySelector('#ask-what').textContent).includes(words(now.quarantine))
+    ? `By now ${now.version} is quarantined for another reason (${now.quarantine}).` : undefined;
+}
+
 async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const ok = dialog.querySelector('#ask-ok');
@@ -237,13 +248,15 @@ async function send() {
   ok.disabled = true;
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = (await Promise.all([unseenQuarantine, unseenStop, unseenLoss].map(check => check(pressed, body)))).filter(Boolean).join(' ');
+  const news = (await Promise.all([unseenQuarantine, unseenStop, unseenLoss, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
-  if ((starts || post.endsWith('/abort')) && (!dialog.open || sent !== request)) return;
+  if (starts && (!dialog.open || sent !== request)) return;
   if (news) {
+    if (sent !== request) return;
+    reopen();
     const what = dialog.querySelector('#ask-what');
     what.textContent = starts ? `${what.textContent} ${news}`.trim() : news;
-    fault.textContent = `Cancel, or press again to ${starts ? 'roll it out' : 'end it'} all the same`;
+    fault.textContent = `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
     ok.disabled = false;
     return;
   }
@@ -262,7 +275,6 @@ async function send() {
     reopen();
     fault.textContent = failure(answer, said, sent.unsettled);
     sent.unsettled ||= leavesOpen(answer, said) && sent.key;
-    if (post.endsWith('/rollback') && answer?.status === 409 && !sent.unsettled) dialog.querySelector('#ask-what').textContent = 'This request has rolled nothing back and quarantined nothing.';
     if (said?.rule === 'rolled-back-already' && !JSON.parse(body).version) offerServed(said.detail);
   } else if (post.endsWith('/rollback')) {
     await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);
@@ -371,8 +383,10 @@ async function mayStillServe(model, version, awaited, segments = []) {
 async function aliases(model, version) {
   const all = await read(`/v1/models/${model}/aliases?pageSize=1000&consistency=local`);
   if (!all?.items) return `This node does not say whether an alias points to ${version}. To check: althing alias list ${model}. `;
-  return all.items.filter(alias => alias.version === version)
-    .map(({name}) => `The alias ${name} still points to ${version}. If programs load by it: althing alias set ${model} ${name} VERSION. `).join('');
+  const pointing = all.items.filter(alias => alias.version === version);
+  const governed = pointing.length && (await read(`/v1/models/${model}/tags/althing.governed-alias?consistency=local`))?.value;
+  return pointing.map(({name}) => `The alias ${name} still points to ${version}. ` + (name === governed
+    ? 'It moves when another version is rolled out. ' : `If programs load by it: althing alias set ${model} ${name} VERSION. `)).join('');
 }
 
 // Undefined if the node gives no JSON in time.

@@ -6,6 +6,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.UserError;
 import io.althing.registry.BasisPoints;
+import io.althing.registry.rules.GovernedAlias;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,8 +93,15 @@ final class RollbackNews {
         all.stream().flatMap(answer -> answer.json().path("items").valueStream())
                 .filter(alias -> alias.path("version").equals(version)).map(alias -> Views.text(alias, "name"))
                 .forEach(name -> out.println("the alias " + name + " still points to " + version.asText()
-                        + ". If programs load by it: althing alias set " + model + " " + name + " VERSION"));
+                        + ". " + howToMove(name)));
         out.flush();
+    }
+
+    private String howToMove(String alias) {
+        return read("/v1/models/" + model + "/tags/" + GovernedAlias.TAG + "?consistency=local").filter(ApiResponse::ok)
+                .filter(tag -> Views.text(tag.json(), "value").equals(alias))
+                .map(governed -> "It moves when another version is rolled out")
+                .orElse("If programs load by it: althing alias set " + model + " " + alias + " VERSION");
     }
 
     private static Predicate<JsonNode> among(JsonNode regions) {
