@@ -64,7 +64,11 @@ final class Registrations {
      * @param newest whether the model has none after that
      */
     private record Plan(ModelName model, Source source, Optional<VersionDetails> earlier, boolean newest,
-            boolean sameFiles) {}
+            boolean sameFiles) {
+        Plan from(Source other) {
+            return new Plan(model, other, earlier, newest, sameFiles);
+        }
+    }
 
     private record Result(long number, Json answer) {}
 
@@ -93,8 +97,7 @@ final class Registrations {
                     : plan.source().original().map(original -> requireHeld(call, original))
                             .orElseGet(Future::succeededFuture)
                             .compose(held -> modelFile(call, plan.source()))
-                            .compose(file -> logged(exchange, plan)
-                                    .map(logged -> command(exchange, plan, file, logged, request)))
+                            .compose(file -> completed(exchange, plan, file, request))
                             .compose(command -> exchange.write(command,
                                     plan.earlier().map(VersionDetails::number).orElse(0L)))
                             .compose(receipt -> exchange.readBack(receipt, result));
@@ -117,9 +120,9 @@ final class Registrations {
         Source source = Source.of(view, exchange.origin(), address);
         Optional<VersionDetails> earlier = VersionDetails.requested(view.state(), model, request);
         return new Plan(model, source, earlier, earlier.isPresent() && earlier.equals(view.newest(model)),
-                earlier.filter(version -> view.row(version).artifacts().equals(source.files())
-                        && (Source.loggedModel(address).isPresent()
-                                || version.origin().location().equals(source.location())))
+                earlier.filter(version -> (Source.loggedModel(address).isPresent() && source.files().isEmpty())
+                        || (view.row(version).artifacts().equals(source.files())
+                                && version.origin().location().equals(source.location())))
                         .isPresent());
     }
 
@@ -137,14 +140,28 @@ final class Registrations {
                         + " If retention has deleted them, give it an alias and store them again with althing artifact put.")));
     }
 
-    /** What the tracking server knows of a logged model whose files are not here. An import brings that along. */
-    private Future<Optional<TrackingServer.Logged>> logged(Exchange exchange, Plan plan) {
+    /** The command, with what only the tracking server knows of a logged model. An import or a copy brings that along. */
+    private Future<Command> completed(Exchange exchange, Plan plan, ModelFile file, Sha256 request) {
+        Fields fields = exchange.fields();
+        Optional<String> named = Source.loggedModel(fields.required("source"));
+        boolean lacksFiles = named.isPresent() && plan.source().files().isEmpty();
+        Optional<String> id = named
+                .or(() -> fields.text("model_id").flatMap(given -> Source.loggedModel("models:/" + given)))
+                .filter(any -> fields.text(FILES).isEmpty() && plan.source().original().isEmpty()
+                        && (lacksFiles || fields.text("run_id").or(file::run).isEmpty()));
+        if (tracking.isEmpty() || id.isEmpty()) {
+            return Future.succeededFuture(command(exchange, plan, file, Optional.empty(), request));
+        }
         Duration patience = exchange.call().left().dividedBy(2);
-        return tracking.filter(any -> plan.source().files().isEmpty() && exchange.fields().text(FILES).isEmpty())
-                .flatMap(server -> Source.loggedModel(exchange.fields().required("source")).map(id -> exchange.call()
-                        .here(CompletableFuture.supplyAsync(() -> server.find(id, patience),
-                                Thread::startVirtualThread))))
-                .orElseGet(() -> Future.succeededFuture(Optional.empty()));
+        return exchange.call()
+                .here(CompletableFuture.supplyAsync(() -> tracking.orElseThrow().find(id.orElseThrow(), patience),
+                        Thread::startVirtualThread))
+                .compose(logged -> exchange
+                        .read(view -> logged.filter(any -> lacksFiles)
+                                .map(found -> plan.from(Source.located(view, exchange.origin(), found.location())))
+                                .orElse(plan))
+                        .map(located -> command(exchange, located, file, logged.flatMap(TrackingServer.Logged::run),
+                                request)));
     }
 
     private boolean isRetry(Call call, Sha256 request, Plan plan) {
@@ -192,7 +209,7 @@ final class Registrations {
         return Stream.of(text.split(",", -1)).map(String::strip).map(Dependency::new).toList();
     }
 
-    private static Command command(Exchange exchange, Plan plan, ModelFile file, Optional<TrackingServer.Logged> logged,
+    private static Command command(Exchange exchange, Plan plan, ModelFile file, Optional<String> loggedRun,
             Sha256 request) {
         Fields fields = exchange.fields();
         Optional<ModelVersion> original = plan.source().original();
@@ -201,7 +218,7 @@ final class Registrations {
         boolean foreign = original.filter(version -> !version.model().equals(plan.model())).isPresent();
         var lineage = new Lineage(known.dataset(), known.trainer().or(file::trainer),
                 original.filter(version -> version.model().equals(plan.model())).map(ModelVersion::version),
-                fields.text("run_id").or(known::run).or(file::run).or(() -> logged.flatMap(TrackingServer.Logged::run)),
+                fields.text("run_id").or(known::run).or(file::run).or(() -> loggedRun),
                 known.code(), known.parameters(), known.datasets(),
                 tagged(fields, FEATURES, Registrations::dependencies).or(known::features),
                 tagged(fields, COMPONENTS, Registrations::dependencies).or(known::components),
@@ -216,7 +233,7 @@ final class Registrations {
                 plan.source().files(), schema, lineage,
                 original.map(ModelVersion::metrics).orElseGet(TreeMap::new),
                 new Origin(fields.text("source"),
-                        plan.source().location().or(() -> logged.map(TrackingServer.Logged::location))
+                        plan.source().location()
                                 .or(() -> fields.text(FILES).filter(elsewhere -> plan.source().files().isEmpty())),
                         fields.text("run_link"),
                         fields.text("model_id"), Optional.of(request)),

@@ -50,6 +50,13 @@ record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<St
                 : ELSEWHERE;
     }
 
+    /** The files at the place that a tracking server names. */
+    static Source located(View view, String origin, String location) {
+        Source here = PROXIED.matcher(location).matches() ? of(view, origin, location) : ELSEWHERE;
+        return new Source(here.files(), Optional.empty(),
+                Optional.of(location).filter(elsewhere -> here.files().isEmpty()));
+    }
+
     /** The id of the logged model that the address names. */
     static Optional<String> loggedModel(String address) {
         return Optional.of(LOGGED.matcher(address)).filter(Matcher::matches).map(found -> found.group(1));

@@ -47,7 +47,7 @@ public record TrackingServer(URI url, Optional<String> user, Optional<SharedSecr
 
     private Optional<Logged> read(HttpResponse<String> answer) {
         int status = answer.statusCode();
-        if (status == 429 || status >= 500) {
+        if (status == 408 || status == 429 || status >= 500) {
             throw Refusals.later(trouble("answers " + status));
         }
         if (text(answer, "/error_code").equals(Optional.of("RESOURCE_DOES_NOT_EXIST"))) {

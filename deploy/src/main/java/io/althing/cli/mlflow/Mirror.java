@@ -221,7 +221,8 @@ final class Mirror {
             long number = pair.getKey().path("version").asLong();
             List<Long> successors = now.versions().entrySet().stream()
                     .filter(each -> !differs(STAGE, each.getValue(), pair.getValue())).map(Map.Entry::getKey).toList();
-            if (!inUse(pair.getKey()) && !successors.isEmpty() && Collections.disjoint(successors, copied)) {
+            if (!pair.getKey().path(STAGE).asText().equals("Production") && !successors.isEmpty()
+                    && !copied.contains(successors.getLast())) {
                 problems.add(name + " " + number + ": it stays in " + pair.getValue().path(STAGE).asText()
                         + " until version " + successors.getLast() + " is copied");
                 return;

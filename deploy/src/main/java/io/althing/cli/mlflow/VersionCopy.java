@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +30,7 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
     private static final int LONGEST_GAP = 1000;
     private static final int MOST_FILES = 400;
     private static final long LARGE = 16 << 20;
+    private static final Pattern LOGGED = Pattern.compile("(?<=/)m-[0-9a-f]{32}(?=/|$)");
     private static final Pattern RUN = Pattern.compile("runs:/+([^/]+)(.*)");
 
     /**
@@ -69,18 +71,23 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
             throw passed();
         }
         dated(request.put("source", location), version);
-        Optional.of(version.path("model_id").asText(""))
-                .filter(id -> id.matches("m-\\w+") && to.find("logged-models/" + id).isPresent())
-                .ifPresent(id -> request.put("model_id", id));
+        Optional<String> inPath = LOGGED.matcher(location).results().map(MatchResult::group).findFirst();
+        Optional<String> known = inPath.or(() -> Optional.of(version.path("model_id").asText("")))
+                .filter(id -> id.matches("m-\\w+") && to.find("logged-models/" + id).isPresent());
+        known.ifPresent(id -> request.put("model_id", id));
         if (location.startsWith("models:/m-")) {
             request.put("model_id", location.substring("models:/".length()));
         }
-        Optional<String> files = proxied(location);
+        // the server keeps a deleted logged model's files, but takes them as no source
+        var within = new VersionCopy(to, to, true, progress);
+        VersionCopy holder = inPath.isPresent() && known.isEmpty()
+                && within.proxied(location).filter(path -> !to.files(path).isEmpty()).isPresent() ? within : this;
+        Optional<String> files = holder.proxied(location);
         if (files.isPresent()) {
             JsonNode logged = to.write("POST", "logged-models", JsonNodes.object().put("experiment_id", experiment()))
                     .at("/model/info");
             String id = logged.path("model_id").asText();
-            String copied = copy(files.get(), logged.path("artifact_uri").asText().replaceFirst("[^/]*/+", ""))
+            String copied = holder.copy(files.get(), logged.path("artifact_uri").asText().replaceFirst("[^/]*/+", ""))
                     .orElseThrow(() -> new UserError(ExitCode.REFUSED, "its files are gone"));
             to.write("PATCH", "logged-models/" + id,
                     JsonNodes.object().put("model_id", id).put("status", "LOGGED_MODEL_READY"));
