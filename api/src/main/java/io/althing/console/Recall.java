@@ -89,6 +89,13 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                         : "");
     }
 
+    /** What a person is told who is about to roll back a version that no region serves. */
+    public String quarantineWords(VersionId version) {
+        return "No rollback will return to " + version
+                + ", and a new rollout of it will need a reason. If it is served or requested by now, it is rolled back."
+                + ofSegments();
+    }
+
     /** What a person is told who is about to lift the version's quarantine. */
     public String liftWords(VersionId version) {
         return version + " may be rolled out again, and a rollback may return to it" + main

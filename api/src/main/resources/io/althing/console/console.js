@@ -229,6 +229,8 @@ async function unseenLoss(button) {
 async function unseenFailure({dataset: {post}}) {
   if (!post.endsWith('/lift-quarantine')) return undefined;
   const now = await read(post.replace(/\/[^/]+$/, '?consistency=local'));
+  const doubt = 'This node does not say whether the version has failed again meanwhile.';
+  if (!now?.version && ![401, 404].includes(now?.status)) return dialog.querySelector('#ask-what').textContent.includes(doubt) ? undefined : doubt;
   const words = text => text.replace(/\s+/g, ' ');
   return now?.quarantine && !words(dialog.querySelector('#ask-what').textContent).includes(words(now.quarantine))
     ? `By now ${now.version} is quarantined for another reason (${now.quarantine}).` : undefined;
@@ -250,12 +252,15 @@ async function send() {
   const starts = post === '/v1/rollouts';
   const news = (await Promise.all([unseenQuarantine, unseenStop, unseenLoss, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
-  if (starts && (!dialog.open || sent !== request)) return;
+  if ((starts || post.endsWith('/lift-quarantine')) && (!dialog.open || sent !== request)) return;
   if (news) {
-    if (sent !== request) return;
+    if (sent !== request) {
+      alert(`The abort was not sent, and the rollout goes on. ${news}`);
+      return;
+    }
     reopen();
     const what = dialog.querySelector('#ask-what');
-    what.textContent = starts ? `${what.textContent} ${news}`.trim() : news;
+    what.textContent = post.endsWith('/abort') ? news : `${what.textContent} ${news}`.trim();
     fault.textContent = `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
     ok.disabled = false;
     return;
@@ -291,7 +296,7 @@ async function send() {
 
 // The node takes back no second version unless it is named. Asking anew empties the reason, so pressing twice does not name it either.
 function offerServed(refusal) {
-  const buttons = content.querySelectorAll('td [data-post$="/rollback"]');
+  const buttons = content.querySelectorAll('td .stop[data-post$="/rollback"]');
   const only = buttons.length === 1 && JSON.parse(buttons[0].dataset.body).version;
   const offered = only && !refusal.includes(` ${only} is already`);
   if (offered) ask(buttons[0]);

@@ -152,7 +152,7 @@ public final class FeatureLevel {
     */
     public static final int SEGMENT_RULES = 24;
 
-    /** From this level on, a rollback that names a stopped version quarantines it. */
+    /** From this level on, a rollback that names a stopped or aborted version quarantines it. */
     public static final int STOPPED_VERSIONS = 25;
 
     private static final int OF_BUILD = Math.max(STOPPED_VERSIONS, CommandRules.newest(Command.class));

@@ -366,6 +366,7 @@ class ProvenHarmStoryTest {
     void a_rollback_names_a_region_that_was_given_up_before_it_confirmed_its_canary() {
         town.advance(town.rollout(V2, AP), AP);
         town.absent(AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         assertThat(town.refused(OPERATOR, town.rollback(Optional.of(V2))).toString())
                 .contains("Not confirmed yet by ap-south");
     }
@@ -377,6 +378,7 @@ class ProvenHarmStoryTest {
         town.advance(id, Town.AP);
         town.does(Town.OPERATOR, new Command.AbortRollout(id, "harm"));
         town.rollout(Town.V3);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V2))).detail())
                 .endsWith("Not confirmed yet by ap-south");
     }

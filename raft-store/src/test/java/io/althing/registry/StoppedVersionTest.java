@@ -29,4 +29,20 @@ class StoppedVersionTest {
                 .contains("already rolled back");
         assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.of(Town.V2))).detail()).contains("never served");
     }
+
+    @Test
+    void an_aborted_canary_is_quarantined_without_disturbing_the_next_rollout() {
+        RolloutId aborted = town.rollout(Town.V2);
+        town.advance(aborted, Town.AP);
+        town.does(Town.OPERATOR, new Command.AbortRollout(aborted, "doubts"));
+        town.confirmAll();
+        RolloutId next = town.rollout(Town.V3);
+        town.advance(next, Town.AP);
+
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+
+        assertThat(town.stored(Town.V2).quarantine()).isPresent();
+        assertThat(town.rollout(next).state()).isEqualTo(Rollout.State.RUNNING);
+        assertThat(town.target(Town.AP).names(Town.V3)).isTrue();
+    }
 }

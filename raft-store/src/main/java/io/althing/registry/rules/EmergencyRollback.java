@@ -158,7 +158,7 @@ final class EmergencyRollback {
         }
         if (Unserved.formerly(state, command, version).findAny().isPresent()) {
             return DecisionContext.notNow("rolled-back-already",
-                    model + " " + version + " is already out of service, but not quarantined" + late
+                    model + " " + version + " is already rolled back or stopped, but not quarantined" + late
                             + ". To quarantine it: " + UnnamedVersion.naming(state, command, version.value())
                             + another(state, command));
         }

@@ -2,11 +2,14 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.VersionId;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,14 +34,34 @@ final class Unserved {
         return returning.isEmpty() ? formerly(state, command, version) : returning.stream();
     }
 
-    /** The regions whose stable version it was, if no region has it now and the command would quarantine it. */
+    /** The regions whose stable version or canary it was, if no region has it now and the command would quarantine it. */
     static Stream<Region> formerly(RegistryState state, Command.RollbackModel command, VersionId version) {
         List<ServingTarget> targets = state.all(Table.TARGETS, command.model() + "/");
         boolean open = FeatureLevel.agreed(state) >= FeatureLevel.STOPPED_VERSIONS && command.regions().isEmpty()
                 && command.to().isEmpty()
                 && !quarantined(state, command, version) && targets.stream().noneMatch(target -> target.names(version));
-        return targets.stream().map(ServingTarget::region).filter(
-                region -> open && state.get(Table.SERVED, Table.key(command.model(), region, version)).isPresent());
+        if (!open) {
+            return Stream.empty();
+        }
+        List<Region> all = targets.stream().map(ServingTarget::region).toList();
+        List<Region> stable = all.stream()
+                .filter(region -> state.get(Table.SERVED, Table.key(command.model(), region, version)).isPresent())
+                .toList();
+        return stable.isEmpty()
+                ? tried(state, command.model(), version).filter(all::contains).distinct()
+                : stable.stream();
+    }
+
+    /** The regions that took a step in one of the version's rollouts, unless the last of these is still being decided. */
+    private static Stream<Region> tried(RegistryState state, ModelName model, VersionId version) {
+        if (Rollbacks.latest(state, model).filter(r -> r.version().equals(version)
+                && (EmergencyRollback.runs(r) || RollbackVoteDecisions.isOpen(state, r))).isPresent()) {
+            return Stream.empty();
+        }
+        return TableScan.of(state, Table.ROLLOUTS, "")
+                .filter(r -> r.model().equals(model) && r.version().equals(version))
+                .flatMap(r -> Rollbacks.parts(state, r).stream()).filter(part -> part.step() >= 0)
+                .map(RegionRollout::region);
     }
 
     private static boolean quarantined(RegistryState state, Command.RollbackModel command, VersionId version) {
