@@ -80,13 +80,30 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                     .faults(Stream.concat(others.stream(), Stream.of(policy)).toList(), global, regions()).stream()
                     .filter(fault -> !known.contains(fault)).map(Active::words);
             List<FieldChange> changes = language.changes(Policies.region(state, set(), policy.region()), policy);
-            Stream<String> objections = others.stream().filter(other -> !changes.isEmpty())
+            Stream<String> objections = others.stream()
+                    .filter(other -> !changes.isEmpty()
+                            && state.get(Table.REGIONS, other.region().value()).filter(RegionRecord::absent).isEmpty())
                     .flatMap(other -> PolicyRules.objections(other, policy).stream().map(objection -> other.region()
                             + " objects: " + objection.field() + " is " + objection.value() + "; "
                             + objection.bound()));
             return new PolicyCheck(List.of(),
-                    Stream.of(conflicts, objections, read.doubts().stream()).flatMap(each -> each).distinct().toList(),
+                    Stream.of(conflicts, objections, newDatasets(policy), read.doubts().stream()).flatMap(each -> each)
+                            .distinct().toList(),
                     changes, Optional.empty(), proposed, revision(), text.digest());
+        }
+
+        /** Only the region that took such a file holds it so far, and this node does not ask the others. */
+        private Stream<String> newDatasets(RegionPolicy policy) {
+            List<Sha256> known = files().stream().flatMap(Active::datasets).toList();
+            return datasets(policy).filter(digest -> !known.contains(digest))
+                    .map(digest -> "no active policy names the recorded requests sha256:" + digest
+                            + ". Unless they are stored, " + policy.region()
+                            + " would refuse every version; to store them: althing artifact put FILE");
+        }
+
+        private static Stream<Sha256> datasets(RegionPolicy file) {
+            return Stream.concat(Stream.of(file), file.forModels().stream())
+                    .flatMap(policy -> policy.validation().stream()).map(RegionPolicy.Validation::dataset);
         }
 
         long revision() {

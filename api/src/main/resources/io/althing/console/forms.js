@@ -359,6 +359,7 @@ function editPolicy() {
   let timer;
   // the other file that the question on the screen is about
   let questioned;
+  let warned;
   text.value = draft.text;
 
   async function check() {
@@ -366,7 +367,10 @@ function editPolicy() {
     const {status, said} = await ask('POST', '/console/policies/check', {...region && {region}, text: asked});
     if (!said?.faults) throw status ? refusal(status, said) : new Error('This node does not answer');
     // a try without an answer may have proposed this text
-    if (said.proposed === said.typed) draft.base = said.proposed;
+    if (said.proposed === said.typed) {
+      draft.base = said.proposed;
+      if (asked === text.value) sessionStorage.removeItem(key);
+    }
     if ((said.proposed ?? '') !== draft.base) said.warnings.unshift(`${CHANGED}, and your text may lack its changes. "Discard my changes" shows that file.`);
     if (asked === text.value) showCheck(said, text);
     return said;
@@ -387,7 +391,13 @@ function editPolicy() {
     timer = setTimeout(recheck, 300);
   });
   form.querySelector('#discard').addEventListener('click', () => { sessionStorage.removeItem(key); location.reload(); });
-  form.querySelector('#download').addEventListener('click', () => {
+  form.querySelector('#download').addEventListener('click', async () => {
+    // the text must be savable without a node, too
+    const {proposed = ''} = await Promise.race([check(), new Promise((_, late) => setTimeout(late, 3000))]).catch(() => ({proposed: draft.base}));
+    const unseen = proposed !== draft.base && proposed !== warned;
+    warned = proposed;
+    fault.textContent = unseen ? `${CHANGED}, and your text may undo it. To download yours all the same, press the button once more` : '';
+    if (unseen) return;
     Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();
   });
   onSubmit(async () => {
