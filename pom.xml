@@ -65,7 +65,7 @@
     <bytebuddy.version>1.18.3</bytebuddy.version>
 
     <!-- flags of every JVM this project starts: JRaft's dependencies read memory through Unsafe; the switch that says so exists from JDK 23 -->
-    <althing.jvm.flags>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:-UsePerfData -XX:+UseTransparentHugePages -Xlog:pagesize=off</althing.jvm.flags>
+    <althing.jvm.flags>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:-UsePerfData</althing.jvm.flags>
     <!-- where the native libraries lie unpacked, if ./althing did that: else each process unpacks its own, and one that is killed leaves them -->
     <althing.test.native/>
     <!-- tests are over before the JDK's second compiler would pay; those of raft-store and chaos are not. With the first
