@@ -66,6 +66,8 @@ public final class ArtifactReplicator implements AutoCloseable {
     private final RegistryStore.Registration registration;
     private final Threads threads = new Threads();
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
+    /** What the node held at the last check, and has stored since. */
+    private final Set<Sha256> expected = ConcurrentHashMap.newKeySet();
     private final Plan plan;
     private final Queue<Span> unread = new ConcurrentLinkedQueue<>();
     /** Whether all versions are to be looked through. */
@@ -109,6 +111,7 @@ public final class ArtifactReplicator implements AutoCloseable {
         this.confirmation = new Confirmation(registry, store, reporter,
                 new ArtifactSources(client, plan.sources(), plan.timeout()));
         store.onStored(digest -> arrivals.signal());
+        store.onStored(expected::add);
         store.onWanted(digest -> see("wanted " + digest, () -> {
             confirmation.fetch(digest, () -> {});
             return true;
@@ -125,19 +128,24 @@ public final class ArtifactReplicator implements AutoCloseable {
 
     /** Nobody tells of a file that is deleted. */
     private void patrol(ArtifactStore store) throws InterruptedException {
-        Set<Sha256> before = Set.of();
+
         long due = System.nanoTime();
         Duration pause = plan.shortest();
         while (true) {
             long seen = rounds.now();
             try {
+                List<Sha256> before = List.copyOf(expected);
                 Set<Sha256> held = store.held();
-                if (all.getAndSet(false) || !held.containsAll(before) || System.nanoTime() - due >= 0) {
+                List<Sha256> lost = before.stream().filter(digest -> !held.contains(digest)).toList();
+                lost.forEach(expected::remove);
+                expected.addAll(held);
+                // a loss is looked into twice, since the first look passes over a version that is just being confirmed
+                if (all.getAndSet(!lost.isEmpty()) || !lost.isEmpty() || System.nanoTime() - due >= 0) {
                     long took = lookThroughAll();
                     due = System.nanoTime() + (took < plan.shortest().toNanos() ? 0 : IDLE_REST * took);
                     Thread.sleep(Duration.ofNanos(Math.max(plan.shortest().toNanos(), REST * took)));
                 }
-                before = held;
+
                 pause = plan.shortest();
                 rounds.await(seen, plan.longest());
             } catch (IOException | RuntimeException | Error e) {
