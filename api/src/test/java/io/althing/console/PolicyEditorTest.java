@@ -54,6 +54,12 @@ class PolicyEditorTest {
             browser.press("Propose");
             browser.await(FAULT);
             assertThat(browser.value(FAULT).asText()).as("after more typing").contains("Another file was proposed");
+
+            browser.value("HTMLAnchorElement.prototype.click = () => window.saved = true; true");
+            browser.press("Download");
+            browser.await(FAULT + ".includes('may undo it') && !window.saved");
+            browser.press("Download");
+            browser.await("window.saved");
         }
     }
 }

@@ -237,6 +237,15 @@ class RollbackDialogTest {
     }
 
     @Test
+    void a_stopped_version_can_be_quarantined() throws Exception {
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
+        Moves.confirm(region, Town.AP);
+        press(Town.OPERATOR.id(), MODEL, "Quarantine");
+        browser.value(CONFIRM);
+        browser.await("document.querySelector('[data-post$=\"/v2/lift-quarantine\"]')");
+    }
+
+    @Test
     void an_abort_names_no_region_outside_the_rollout_that_is_late_with_another_version() throws Exception {
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
         var next = new VersionId("v3");
