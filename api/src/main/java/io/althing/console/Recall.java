@@ -20,9 +20,10 @@ import java.util.stream.Stream;
  * @param regions those of the cluster to which the reader's roles are limited; empty for all
  * @param main the model of which this one is a segment
  * @param segments whether it has any
- * @param bases of the micro-versions that are stable somewhere
+ * @param stopped whether no region is to serve the model
+ * @param bases  of the micro-versions that are stable somewhere
  */
-public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments,
+public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments, boolean stopped,
         Map<VersionId, VersionId> bases) {
     public Recall {
         regions = List.copyOf(regions);
@@ -45,7 +46,8 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                                 .allMatch(own -> own.include(model) && own.include(Segment.mainModel(state, model)))
                         && (named.isEmpty() || !present.isEmpty()),
                 present, Segment.heldBy(state, model).map(Segment::model),
-                !Segment.of(state, model).isEmpty(), bases);
+                !Segment.of(state, model).isEmpty(),
+                state.all(Table.TARGETS, model + "/").stream().allMatch(target -> target.stable().isEmpty()), bases);
     }
 
     /** What a rollback of the newest version is asked for with. */
@@ -89,11 +91,10 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                         : "");
     }
 
-    /** What a person is told who is about to roll back a version that no region serves. */
+    /** What a person is told who is about to roll back a version of a stopped model. */
     public String quarantineWords(VersionId version) {
-        return "No rollback will return to " + version
-                + ", and a new rollout of it will need a reason. If it is served or requested by now, it is rolled back."
-                + ofSegments();
+        return "A new rollout of " + version
+                + " will need a reason. If one was requested or it is served by now, it is rolled back.";
     }
 
     /** What a person is told who is about to lift the version's quarantine. */

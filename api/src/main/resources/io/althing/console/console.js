@@ -280,6 +280,7 @@ async function send() {
     reopen();
     fault.textContent = failure(answer, said, sent.unsettled);
     sent.unsettled ||= leavesOpen(answer, said) && sent.key;
+    if (said?.rule === 'which-version') fault.textContent += '. Or cancel, and press "Roll back" beside that version';
     if (said?.rule === 'rolled-back-already' && !JSON.parse(body).version) offerServed(said.detail);
   } else if (post.endsWith('/rollback')) {
     await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);

@@ -391,12 +391,14 @@ function editPolicy() {
     timer = setTimeout(recheck, 300);
   });
   form.querySelector('#discard').addEventListener('click', () => { sessionStorage.removeItem(key); location.reload(); });
-  form.querySelector('#download').addEventListener('click', async () => {
+  form.querySelector('#download').addEventListener('click', async event => {
+    if (event.detail > 1) return;
     // the text must be savable without a node, too
-    const {proposed = ''} = await Promise.race([check(), new Promise((_, late) => setTimeout(late, 3000))]).catch(() => ({proposed: draft.base}));
+    const {proposed = ''} = await Promise.race([check(), new Promise((_, late) => setTimeout(late, 3000))]).catch(() => ({proposed: null}));
     const unseen = proposed !== draft.base && proposed !== warned;
     warned = proposed;
-    fault.textContent = unseen ? `${CHANGED}, and your text may undo it. To download yours all the same, press the button once more` : '';
+    const news = proposed === null ? 'This node does not say whether another file was proposed meanwhile' : CHANGED;
+    fault.textContent = unseen ? `${news}, and your text may undo it. To download yours all the same, press the button once more` : '';
     if (unseen) return;
     Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();
   });

@@ -238,7 +238,7 @@ class RollbackDialogTest {
 
     @Test
     void a_stopped_version_can_be_quarantined() throws Exception {
-        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "harm"));
         Moves.confirm(region, Town.AP);
         press(Town.OPERATOR.id(), MODEL, "Quarantine");
         browser.value(CONFIRM);
