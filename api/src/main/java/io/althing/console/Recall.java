@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import io.althing.registry.Actor;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
@@ -20,14 +21,20 @@ import java.util.stream.Stream;
  * @param regions those of the cluster to which the reader's roles are limited; empty for all
  * @param main the model of which this one is a segment
  * @param segments whether it has any
- * @param stopped whether no region is to serve the model
+ * @param served the stable versions and canaries of all regions
  * @param bases  of the micro-versions that are stable somewhere
  */
-public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments, boolean stopped,
+public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments,
+        List<VersionId> served,
         Map<VersionId, VersionId> bases) {
     public Recall {
         regions = List.copyOf(regions);
+        served = List.copyOf(served);
         bases = Map.copyOf(bases);
+    }
+
+    public boolean stopped() {
+        return served.isEmpty();
     }
 
     static Recall of(RegistryState state, ModelName model, PageLayout layout) {
@@ -47,7 +54,9 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                         && (named.isEmpty() || !present.isEmpty()),
                 present, Segment.heldBy(state, model).map(Segment::model),
                 !Segment.of(state, model).isEmpty(),
-                state.all(Table.TARGETS, model + "/").stream().allMatch(target -> target.stable().isEmpty()), bases);
+                state.all(Table.TARGETS, model + "/").stream().flatMap(target -> Stream.concat(target.stable().stream(),
+                        target.canary().map(CanaryShare::version).stream())).distinct().toList(),
+                bases);
     }
 
     /** What a rollback of the newest version is asked for with. */
@@ -81,10 +90,17 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 ? "its base " + bases.get(version)
                         + ", or to an earlier version if that has failed; a canary returns to the stable version"
                 : "the last good version that it served";
-        return (regions.isEmpty()
-                ? "Every region stops serving " + version + " at once and returns to " + target + ". "
-                        + version + " will be quarantined."
-                : limited(version.value()))
+        String unserved = stopped() || served.contains(version)
+                ? ""
+                : "Regions are to serve " + served.stream().map(VersionId::value).collect(Collectors.joining(", "))
+                        + " now, not " + version
+                        + ". To take that back, cancel and use the model's page: after this, no rollback returns to "
+                        + version + ". ";
+        return unserved
+                + (regions.isEmpty()
+                        ? "Every region stops serving " + version + " at once and returns to " + target + ". "
+                                + version + " will be quarantined."
+                        : limited(version.value()))
                 + ofSegments()
                 + (bases.containsValue(version)
                         ? " Regions keep its micro-versions; roll those back on the model's page."

@@ -272,7 +272,11 @@ async function send() {
   const said = await answer?.json().catch(() => undefined);
   const done = answer?.ok && said;
   // the dialog may belong to another button by now
-  if (sent !== request) return;
+  if (sent !== request) {
+    const act = post.match(/\/(rollback|stop|abort)$/)?.[1];
+    if (act && !done) alert(`Your earlier ${act}: ${failure(answer, said, request.unsettled)}`);
+    return;
+  }
   ok.disabled = false;
   // a refusal settles only the tries under its key, and 401 and 429 settle none
   if (done || (answer?.status >= 400 && answer.status < 500 && ![401, 429].includes(answer.status))) sent = {unsettled: sent.unsettled !== sent.key && sent.unsettled};

@@ -366,6 +366,7 @@ function editPolicy() {
     const asked = text.value;
     const {status, said} = await ask('POST', '/console/policies/check', {...region && {region}, text: asked});
     if (!said?.faults) throw status ? refusal(status, said) : new Error('This node does not answer');
+    if (warned === null) warned = undefined;
     // a try without an answer may have proposed this text
     if (said.proposed === said.typed) {
       draft.base = said.proposed;
@@ -384,7 +385,7 @@ function editPolicy() {
   }
 
   text.addEventListener('input', () => {
-    if (text.value === original) sessionStorage.removeItem(key); else sessionStorage.setItem(key, JSON.stringify({...draft, text: text.value}));
+    if (text.value === original && draft.base === digest) sessionStorage.removeItem(key); else sessionStorage.setItem(key, JSON.stringify({...draft, text: text.value}));
     fault.textContent = '';
     questioned = undefined;
     clearTimeout(timer);

@@ -74,6 +74,16 @@ class RolloutPageTest {
     }
 
     @Test
+    void the_rollback_on_an_old_rollouts_page_says_what_is_served() {
+        Town town = Town.serving();
+        town.live(Town.V2);
+        Recall recall = Recall.of(town.state(), Town.DIGITS, FRAME);
+
+        assertThat(recall.words(Town.V1)).contains("serve v2 now, not v1", "no rollback returns to v1");
+        assertThat(recall.words(Town.V2)).startsWith("Every region stops serving v2");
+    }
+
+    @Test
     void only_an_inconclusive_rollout_can_be_resumed_without_evidence() {
         Town town = Town.serving();
         RolloutId id = town.rollout(Town.V2);
