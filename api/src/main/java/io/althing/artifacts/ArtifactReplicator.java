@@ -66,7 +66,6 @@ public final class ArtifactReplicator implements AutoCloseable {
     private final RegistryStore.Registration registration;
     private final Threads threads = new Threads();
     private final Set<String> underWay = ConcurrentHashMap.newKeySet();
-    /** What the node held at the last check, and has stored since. */
     private final Set<Sha256> expected = ConcurrentHashMap.newKeySet();
     private final Plan plan;
     private final Queue<Span> unread = new ConcurrentLinkedQueue<>();
@@ -126,7 +125,7 @@ public final class ArtifactReplicator implements AutoCloseable {
                 () -> scrub(new Scrub(store, InstantSource.system(), this::lookAgain)));
     }
 
-    /** Nobody tells of a file that is deleted. */
+    /** Nobody tells of a file that is deleted, so it compares with what the node held at the last check or has stored since. */
     private void patrol(ArtifactStore store) throws InterruptedException {
 
         long due = System.nanoTime();
@@ -134,13 +133,11 @@ public final class ArtifactReplicator implements AutoCloseable {
         while (true) {
             long seen = rounds.now();
             try {
-                List<Sha256> before = List.copyOf(expected);
                 Set<Sha256> held = store.held();
-                List<Sha256> lost = before.stream().filter(digest -> !held.contains(digest)).toList();
-                lost.forEach(expected::remove);
+                boolean lost = expected.removeIf(digest -> !held.contains(digest) && !confirmation.holds(digest));
                 expected.addAll(held);
                 // a loss is looked into twice, since the first look passes over a version that is just being confirmed
-                if (all.getAndSet(!lost.isEmpty()) || !lost.isEmpty() || System.nanoTime() - due >= 0) {
+                if (all.getAndSet(lost) || lost || System.nanoTime() - due >= 0) {
                     long took = lookThroughAll();
                     due = System.nanoTime() + (took < plan.shortest().toNanos() ? 0 : IDLE_REST * took);
                     Thread.sleep(Duration.ofNanos(Math.max(plan.shortest().toNanos(), REST * took)));
