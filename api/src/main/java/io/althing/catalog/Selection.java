@@ -88,7 +88,13 @@ final class Selection<T> {
     boolean filledFrom(RegistryState state, LongFunction<Stream<Index.Dated>> list, Period period,
             Consumer<String> each) {
         return order.equals(Order.NEWEST_FIRST) && Index.complete(state)
-                && Index.fills(size, wanted(list.apply(newest(period)), period), each);
+                && filledInAnyOrder(list, period, each);
+    }
+
+    /** Like {@link #filledFrom}, for a list that may be short enough to be read whole. */
+    boolean filledInAnyOrder(LongFunction<Stream<Index.Dated>> list, Period period, Consumer<String> each) {
+        return Index.fills(size,
+                wanted(list.apply(order.equals(Order.NEWEST_FIRST) ? newest(period) : Long.MAX_VALUE), period), each);
     }
 
     Found<T> page() {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -99,7 +100,9 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
         } else if (!Index.complete(state)
                 || !listed(state, selection, ofModel, keyed)) {
             Hint hint = Hint.words(name.orElse("") + " " + madeOf.code().orElse("") + " "
-                    + madeOf.dataset().map(Sha256::value).orElse(""));
+                    + madeOf.dataset().map(Sha256::value).orElse("") + " "
+                    + Stream.concat(metrics.stream(), parameters.stream()).map(Condition::name)
+                            .collect(Collectors.joining(" ")));
             model.map(Stream::of).orElseGet(() -> TableScan.of(state, Table.MODELS, "")
                     .filter(row -> mayContribute(state, row, selection)).map(Model::name))
                     .forEach(one -> state.scan(Table.VERSIONS, one + "/", Optional.empty(), hint)
@@ -112,6 +115,14 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
             Consumer<String> each) {
         if (madeOf.parent().isPresent()) {
             Index.children(state, madeOf.parent().get(), ofModel).forEach(each);
+            return true;
+        }
+        var made = Index.madeFrom(state, madeOf.code(), madeOf.dataset());
+        if (made.isPresent() && !Index.isSmall(state, model) && selection.filledInAnyOrder(made.get(), created, key -> {
+            if (key.startsWith(ofModel)) {
+                each.accept(key);
+            }
+        })) {
             return true;
         }
         for (Condition tag : tags) {

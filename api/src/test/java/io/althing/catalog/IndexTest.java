@@ -22,6 +22,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.TagText;
@@ -90,6 +91,11 @@ class IndexTest {
         for (int i = 1; i <= 60; i++) {
             does(Town.OPERATOR, new CatalogCommand.DeleteVersion(DIGITS, version(i * 17), ""));
             assertThat(Index.complete(state)).isEqualTo(i > 1);
+            if (i == 30) {
+                IntStream.rangeClosed(FeatureLevel.LINEAGE + 1, FeatureLevel.ORIGINS)
+                        .forEach(level -> does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level)));
+                assertThat(state.all(Table.INDEX, "code/")).isEmpty();
+            }
             does(Town.OPERATOR, new CatalogCommand.EditVersion(DIGITS, version(i * 17 + 1), Optional.of("new"), tags(0),
                     List.of()));
             does(Town.ADMIN, new CatalogCommand.Backdate(DIGITS, Optional.of(version(i * 17 + 2)),
@@ -120,9 +126,9 @@ class IndexTest {
 
     private void add(ModelName model, int number) {
         Command.RegisterVersion usual = Town.version(Town.V1);
-        var lineage = new Lineage(Optional.empty(), Optional.empty(),
+        var lineage = new Lineage(Optional.of(Sha256.of("data" + number % 20)), Optional.empty(),
                 Optional.of(version(1)).filter(first -> number % 500 == 0),
-                Optional.empty(), Optional.empty(), new TreeMap<>());
+                Optional.empty(), Optional.of(number % 15 + "abcdef"), new TreeMap<>());
         does(Town.OPERATOR,
                 new CatalogCommand.AddVersion(model, Optional.empty(), "", usual.artifacts(), usual.ioSchema(), lineage,
                         new TreeMap<>(), Origin.NONE, tags(number)));
@@ -160,8 +166,10 @@ class IndexTest {
     @Test
     void the_index_has_exactly_what_follows_from_the_rows() {
         assertThat(TableScan.rows(state, Table.INDEX, "", Optional.empty()).map(RegistryState.Row::key).toList())
-                .isEqualTo(Index.SOURCES.stream().flatMap(table -> TableScan.rows(state, table, "", Optional.empty()))
-                        .flatMap(row -> Index.places(row.value()).stream().map(place -> place + row.key())).sorted()
+                .isEqualTo(Index.PARTS.stream().flatMap(part -> part.sources().stream()
+                        .flatMap(table -> TableScan.rows(state, table, "", Optional.empty()))
+                        .flatMap(row -> part.places().apply(row.value()).stream().map(place -> place + row.key())))
+                        .sorted()
                         .toList());
     }
 
@@ -177,6 +185,18 @@ class IndexTest {
                 Order.of(order));
 
         pagesAreTheSame(VERSIONS, (rows, after) -> search.page(rows, after, 70));
+    }
+
+    @ParameterizedTest
+    @CsvSource({", 7abc, , newest", "digits, 11abcde, , oldest", ", , data2, name", "digits, , data2, newest"})
+    void versions_of_a_commit_or_a_dataset_are_found_without_reading_the_others(String model, String code, String data,
+            String order) {
+        var search = new VersionSearch(Optional.ofNullable(model).map(ModelName::new), Optional.empty(), List.of(),
+                Set.of(), List.of(), List.of(),
+                new MadeOf(Optional.empty(), Optional.empty(), Optional.ofNullable(data).map(Sha256::of),
+                        Optional.ofNullable(code)),
+                Period.ALWAYS, Order.of(order));
+        pagesAreTheSame(VERSIONS / 4, (rows, after) -> search.page(rows, after, 20));
     }
 
     @Test

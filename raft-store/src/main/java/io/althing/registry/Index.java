@@ -7,7 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -15,9 +19,14 @@ import java.util.stream.Stream;
  * {@link FeatureLevel#LINEAGE} on. No result may depend on whether it is {@link #complete}. Replicas compare its bytes, so other keys need a new level.
  */
 public final class Index {
-    /** The tables that are indexed, in the order in which their earlier rows are. */
-    public static final List<Table<?>> SOURCES = List.of(Table.VERSIONS, Table.VERSION_DETAILS, Table.MODELS,
-            Table.TAGS);
+    public static final Part CATALOG = new Part(Table.ONLY, FeatureLevel.LINEAGE,
+            List.of(Table.VERSIONS, Table.VERSION_DETAILS, Table.MODELS, Table.TAGS), Index::places);
+    public static final Part ORIGINS = new Part("origins", FeatureLevel.ORIGINS, List.of(Table.VERSIONS),
+            row -> origins((ModelVersion) row));
+    public static final List<Part> PARTS = List.of(CATALOG, ORIGINS);
+
+    /** Git's shortest abbreviation; commits that begin alike share a list. */
+    private static final Pattern COMMIT_START = Pattern.compile("^[0-9A-Za-z]{4}");
     private static final int LONGEST_VALUE = 80;
     /** A version with more tags has one entry for them all, which every search by a tag reads. */
     private static final int MOST_TAGS = 16;
@@ -28,10 +37,27 @@ public final class Index {
 
     private Index() {}
 
+    /**
+    * The lists that came with one feature level.
+    *
+    * @param key of its {@link Progress}
+    * @param sources the tables that are indexed, in the order in which their earlier rows are
+    * @param places where a row is listed: each of these, followed by the row's key, is the key of an entry
+    */
+    public record Part(String key, int level, List<Table<?>> sources, Function<Object, List<String>> places) {
+        public Part {
+            sources = List.copyOf(sources);
+        }
+
+        public boolean complete(RegistryState state) {
+            return state.get(Table.INDEX_PROGRESS, key).filter(done -> done.tables() == sources.size()).isPresent();
+        }
+    }
+
     /** @param key of the row in its own table; the entry's key ends with it */
     public record Entry(String key) {}
 
-    /** How far the rows from before the index are in it: so many {@link #SOURCES}, and the next one up to a key. */
+    /** How far the rows from before a {@link Part} are in it: so many of its sources, and the next one up to a key. */
     public record Progress(int tables, Optional<String> after) {}
 
     /** A row's key, and the time under which it is listed, in milliseconds since 1970. */
@@ -88,9 +114,9 @@ public final class Index {
         }
     }
 
-    /** Whether every row is in it. The lists below need that. */
+    /** Whether every row is in the part {@link #CATALOG}. The lists below need that. */
     public static boolean complete(RegistryState state) {
-        return state.get(Table.INDEX_PROGRESS, Table.ONLY).filter(done -> done.tables() == SOURCES.size()).isPresent();
+        return CATALOG.complete(state);
     }
 
     /** Whether tags with this value are listed. White space around a value does not count. */
@@ -160,8 +186,31 @@ public final class Index {
                 key.substring(prefix.length() + DIGITS)));
     }
 
-    /** Where a row of the {@link #SOURCES} is listed: each of these, followed by the row's key, is the key of an entry. */
-    public static List<String> places(Object row) {
+    /**
+    * A list by creation, from a millisecond backwards, of the versions made from a commit and a dataset, and some others.
+    *
+    * @param code the beginning of the commit's id
+    * @return empty if the index cannot tell
+    */
+    public static Optional<LongFunction<Stream<Dated>>> madeFrom(RegistryState state, Optional<String> code,
+            Optional<Sha256> dataset) {
+        return origins(code, dataset.stream()).findFirst().filter(list -> ORIGINS.complete(state))
+                .map(list -> from -> newestFirst(state, list, from));
+    }
+
+    private static List<String> origins(ModelVersion version) {
+        return origins(version.lineage().code(), version.lineage().allDatasets().stream())
+                .map(list -> list + backwards(version.createdAt())).toList();
+    }
+
+    private static Stream<String> origins(Optional<String> code, Stream<Sha256> datasets) {
+        return Stream.concat(
+                code.map(COMMIT_START::matcher).filter(Matcher::find).map(start -> "code/" + start.group() + "/")
+                        .stream(),
+                datasets.map(digest -> "dataset/" + digest.value() + "/"));
+    }
+
+    private static List<String> places(Object row) {
         return switch (row) {
             case ModelVersion version ->
                 Stream.concat(Stream.of(Versions.values()).filter(kind -> kind.test(version)).map(Versions::place),

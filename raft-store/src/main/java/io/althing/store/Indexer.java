@@ -14,47 +14,58 @@ final class Indexer {
     static final int EARLIER_ROWS = 500;
 
     private final RegistryState before;
+    private final Index.Part part;
     private final List<Change<?>> all;
 
-    private Indexer(RegistryState before, List<Change<?>> changes) {
+    private Indexer(RegistryState before, Index.Part part, List<Change<?>> all) {
         this.before = before;
-        this.all = new ArrayList<>(changes);
+        this.part = part;
+        this.all = all;
     }
 
     /** The changes of an entry, and what follows for the index; to be written in this order. */
     static List<Change<?>> with(RegistryState before, List<Change<?>> changes) {
-        if (changes.isEmpty() || FeatureLevel.agreed(before) < FeatureLevel.LINEAGE) {
+        if (changes.isEmpty()) {
             return changes;
         }
-        var indexer = new Indexer(before, changes);
-        if (!Index.complete(before)) {
-            indexer.catchUp();
-        }
-        for (Change<?> change : changes) {
-            if (Index.SOURCES.contains(change.table())) {
-                indexer.follow(change.key(), before.get(change.table(), change.key()), change.value());
+        int level = FeatureLevel.agreed(before);
+        List<Change<?>> all = new ArrayList<>(changes);
+        for (Index.Part part : Index.PARTS) {
+            if (level >= part.level()) {
+                new Indexer(before, part, all).keep(changes);
             }
         }
-        return indexer.all;
+        return all;
+    }
+
+    private void keep(List<Change<?>> changes) {
+        if (!part.complete(before)) {
+            catchUp();
+        }
+        for (Change<?> change : changes) {
+            if (part.sources().contains(change.table())) {
+                follow(change.key(), before.get(change.table(), change.key()), change.value());
+            }
+        }
     }
 
     private void catchUp() {
-        var done = before.get(Table.INDEX_PROGRESS, Table.ONLY).orElse(new Index.Progress(0, Optional.empty()));
+        var done = before.get(Table.INDEX_PROGRESS, part.key()).orElse(new Index.Progress(0, Optional.empty()));
         int left = EARLIER_ROWS;
-        while (left > 0 && done.tables() < Index.SOURCES.size()) {
-            var rows = before.range(Index.SOURCES.get(done.tables()), "", done.after(), left);
+        while (left > 0 && done.tables() < part.sources().size()) {
+            var rows = before.range(part.sources().get(done.tables()), "", done.after(), left);
             rows.forEach(row -> follow(row.key(), Optional.empty(), Optional.of(row.value())));
             left -= rows.size();
             done = left > 0
                     ? new Index.Progress(done.tables() + 1, Optional.empty())
                     : new Index.Progress(done.tables(), Optional.of(rows.getLast().key()));
         }
-        all.add(new Change<>(Table.INDEX_PROGRESS, Table.ONLY, Optional.of(done)));
+        all.add(new Change<>(Table.INDEX_PROGRESS, part.key(), Optional.of(done)));
     }
 
     private void follow(String key, Optional<?> old, Optional<?> now) {
-        List<String> from = old.map(Index::places).orElse(List.of());
-        List<String> to = now.map(Index::places).orElse(List.of());
+        List<String> from = old.map(part.places()).orElse(List.of());
+        List<String> to = now.map(part.places()).orElse(List.of());
         write(from, to, key, Optional.empty());
         write(to, from, key, Optional.of(new Index.Entry(key)));
     }

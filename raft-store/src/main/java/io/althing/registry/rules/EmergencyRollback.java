@@ -154,7 +154,8 @@ final class EmergencyRollback {
                     ? "no region has served another version of " + model + " that never failed"
                     : RolloutEnd.names(Reach.regions(stuck)) + " served no other version of " + model
                             + " that never failed")
-                    + ". To serve nothing: " + StopServing.command(model, stop) + (exact ? late : ""));
+                    + ". To serve nothing: " + StopServing.command(model, stop) + (exact ? late : "")
+                    + WayBack.ifLifted(state, stuck, version));
         }
         if (Unserved.formerly(state, command, version).findAny().isPresent()) {
             return DecisionContext.notNow("rolled-back-already",

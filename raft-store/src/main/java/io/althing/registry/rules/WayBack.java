@@ -167,6 +167,16 @@ final class WayBack {
                 .filter(v -> v.ready() && failure(state, v).isEmpty()).isPresent();
     }
 
+    /** Advice that names a version to which one of the regions would return but for its quarantine; empty if there is none. */
+    static String ifLifted(RegistryState state, List<ServingTarget> stuck, VersionId condemned) {
+        return stuck.stream().filter(target -> FeatureLevel.agreed(state) >= FeatureLevel.ORIGINS)
+                .flatMap(target -> served(state, target).stream()).filter(s -> !s.version().equals(condemned))
+                .flatMap(s -> state.get(Table.VERSIONS, Table.key(s.model(), s.version())).stream())
+                .filter(v -> v.ready() && v.quarantine().isPresent()).findFirst()
+                .map(v -> ". If " + v.version() + " is good after all, lift its quarantine and roll back again")
+                .orElse("");
+    }
+
     /** The quarantine that keeps regions from returning to the version. */
     static Optional<String> failure(RegistryState state, ModelVersion version) {
         return FeatureLevel.agreed(state) < FeatureLevel.SEGMENT_RULES
