@@ -227,7 +227,7 @@ def _name(name: str) -> str:
 
 
 def _segment(name: str) -> str:
-    return quote(_name(name), safe="")
+    return quote(_name(name), safe="", errors="replace")
 
 
 def _regions(regions: Iterable[str] | None) -> list[str] | None:

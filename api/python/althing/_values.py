@@ -5,7 +5,9 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping
+from decimal import Decimal
 from typing import Any
+from uuid import UUID
 
 from ._errors import InvalidInput
 
@@ -36,6 +38,11 @@ def encode(value: Any) -> bytes:
 
 
 def _converted(value: Any) -> Any:
+    # as databases give ids and amounts
+    if isinstance(value, UUID):
+        return str(value)
+    if isinstance(value, Decimal):
+        return int(value) if value.is_finite() and value == int(value) else float(value)
     converted = plain(value)
     if type(converted) is type(value):
         raise InvalidInput(

@@ -13,8 +13,10 @@ import urllib.error
 import urllib.request
 import uuid
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from decimal import Decimal
 from pathlib import Path
 from types import SimpleNamespace
+from uuid import UUID
 
 import althing
 from althing import _files, _values
@@ -145,6 +147,10 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(1, self.client.send_labels(self.model, table, to=US["region"])["unknown"])
         del table.to_dicts
         self.assertRaises(althing.InvalidInput, self.client.send_labels, self.model, table, to=US["region"])
+
+    def test_labels_may_have_the_types_of_a_database(self):
+        labels = {UUID(int=1): Decimal(1), UUID(int=2): Decimal("0.5")}
+        self.assertEqual(2, self.client.send_labels(self.model, labels, to=US["region"])["unknown"])
 
     def test_a_label_cannot_name_another_model(self):
         with self.assertRaisesRegex(althing.InvalidInput, "another model"):
