@@ -15,8 +15,11 @@
 @for(var action : page.actions())
 <button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
-@if(page.recall().isPresent())<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().words(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>@else<p class="note">Its version was renamed or deleted.</p>@endif
+@if(page.recall().isEmpty())<p class="note">Its version was renamed or deleted.</p>
+@elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().words(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>
+@elseif(page.reach() == RolloutPage.Reach.MAY_RETURN && page.recall().get().regions().isEmpty())<button type="button" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().quarantineWords(rollout.version())}" disabled="${!page.recall().get().allowed()}">Quarantine</button>@endif
 </div>
+@if(page.recall().isPresent() && page.reach() != RolloutPage.Reach.SERVED)<p class="note">No region is to serve ${rollout.version().value()} now.@if(!page.recall().get().stopped()) To roll back what is served (${page.recall().get().servedNames()}), open <a href="/console/models/${rollout.model().value()}">the model's page</a>.@endif</p>@endif
 @for(String words : page.whoMay())<p class="note">${words}</p>@endfor
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>@template.console.journey(journey = page.journey())
 @if(!page.shares().isEmpty())

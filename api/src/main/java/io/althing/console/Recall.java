@@ -37,6 +37,10 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         return served.isEmpty();
     }
 
+    public String servedNames() {
+        return served.stream().map(VersionId::value).collect(Collectors.joining(", "));
+    }
+
     static Recall of(RegistryState state, ModelName model, PageLayout layout) {
         Optional<Actor.Limits> limits = layout.actor().limits();
         List<Region> named = limits.map(Actor.Limits::regions).orElse(List.of());
@@ -90,26 +94,19 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 ? "its base " + bases.get(version)
                         + ", or to an earlier version if that has failed; a canary returns to the stable version"
                 : "the last good version that it served";
-        String unserved = stopped() || served.contains(version)
-                ? ""
-                : "Regions are to serve " + served.stream().map(VersionId::value).collect(Collectors.joining(", "))
-                        + " now, not " + version
-                        + ". To take that back, cancel and use the model's page: after this, no rollback returns to "
-                        + version + ". ";
-        return unserved
-                + (regions.isEmpty()
-                        ? "Every region stops serving " + version + " at once and returns to " + target + ". "
-                                + version + " will be quarantined."
-                        : limited(version.value()))
+        return (regions.isEmpty()
+                ? "Every region stops serving " + version + " at once and returns to " + target + ". "
+                        + version + " will be quarantined."
+                : limited(version.value()))
                 + ofSegments()
                 + (bases.containsValue(version)
                         ? " Regions keep its micro-versions; roll those back on the model's page."
                         : "");
     }
 
-    /** What a person is told who is about to roll back a version of a stopped model. */
+    /** What a person is told who is about to roll back a version that no region serves. */
     public String quarantineWords(VersionId version) {
-        return "A new rollout of " + version
+        return "No rollback will return to " + version + ", and a new rollout of it"
                 + " will need a reason. If one was requested or it is served by now, it is rolled back.";
     }
 

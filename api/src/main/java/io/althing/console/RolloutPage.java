@@ -16,7 +16,9 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
 import io.althing.registry.rules.Questions;
@@ -40,7 +42,7 @@ import java.util.stream.Stream;
  * @param onAbort the targets that an abort by the reader would change
 
  */
-public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey journey, boolean approvable,
+public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reach, Journey journey, boolean approvable,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, List<Event.TargetChanged> onAbort,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Shares> shares, List<StoryLine> story) {
@@ -54,6 +56,26 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey jo
         ballots = List.copyOf(ballots);
         shares = List.copyOf(shares);
         story = List.copyOf(story);
+    }
+
+    /** What a rollback of the rollout's version has left to do. */
+    public enum Reach {
+        SERVED, MAY_RETURN, GONE;
+
+        static Reach of(RegistryState state, Rollout rollout) {
+            VersionId version = rollout.version();
+            List<ServingTarget> targets = state.all(Table.TARGETS, rollout.model() + "/");
+            if (!rollout.state().ended()
+                    || targets.stream()
+                            .anyMatch(target -> target.names(version) || target.lingering().contains(version))) {
+                return SERVED;
+            }
+            boolean hadUsers = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                    .anyMatch(part -> part.step() >= 0
+                            || state.get(Table.SERVED, Table.key(rollout.model(), part.region(), version)).isPresent());
+            return hadUsers && state.get(Table.VERSIONS, Table.key(rollout.model(), version))
+                    .filter(row -> row.quarantine().isEmpty()).isPresent() ? MAY_RETURN : GONE;
+        }
     }
 
     /** @param entries of the audit log that tell of the vote */
@@ -112,7 +134,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey jo
             notes.add("Steering this rollout needs the role operator for " + rollout.model() + " in "
                     + rollout.scope().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
         }
-        if (!recall.map(Recall::allowed).orElse(true)) {
+        if (reach != Reach.GONE && !recall.map(Recall::allowed).orElse(true)) {
             notes.add("A rollback needs the role operator for " + rollout.model() + " in at least one region.");
         }
         return notes;
@@ -159,7 +181,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey jo
         return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(layout.about(rollout.model()),
                 state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                         .map(version -> Recall.of(state, rollout.model(), layout)),
-                Journey.of(state, rollout, now), rollout.state() == Rollout.State.AWAITING_APPROVAL
+                Reach.of(state, rollout), Journey.of(state, rollout, now),
+                rollout.state() == Rollout.State.AWAITING_APPROVAL
                         && layout.reaches(rollout)
                         && Approvals.wanted(state, rollout).stream().anyMatch(layout.actor()::has)
                         && Stream.concat(rollout.requesters().stream(),
@@ -190,7 +213,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Journey jo
     }
 
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
-        return new RolloutPage(layout, recall, journey, approvable, approvers, promotion, waivable, onAbort, live,
+        return new RolloutPage(layout, recall, reach, journey, approvable, approvers, promotion, waivable, onAbort,
+                live,
                 votes,
                 difference,
                 traffic, happened);

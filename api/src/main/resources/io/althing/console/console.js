@@ -246,7 +246,7 @@ async function send() {
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {...sent, body, key: newKey()};
-  const request = sent;
+  const [request, button] = [sent, pressed];
   ok.disabled = true;
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
@@ -271,10 +271,11 @@ async function send() {
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);
   const done = answer?.ok && said;
+  const outcome = done && takenBack(post, said, !JSON.parse(body).version);
   // the dialog may belong to another button by now
   if (sent !== request) {
-    const act = post.match(/\/(rollback|stop|abort)$/)?.[1];
-    if (act && !done) alert(`Your earlier ${act}: ${failure(answer, said, request.unsettled)}`);
+    if (!done) alert(`Your earlier "${button.textContent}": ${failure(answer, said, request.unsettled)}`);
+    else if (outcome) await confirmed(outcome, request);
     return;
   }
   ok.disabled = false;
@@ -286,13 +287,8 @@ async function send() {
     sent.unsettled ||= leavesOpen(answer, said) && sent.key;
     if (said?.rule === 'which-version') fault.textContent += '. Or cancel, and press "Roll back" beside that version';
     if (said?.rule === 'rolled-back-already' && !JSON.parse(body).version) offerServed(said.detail);
-  } else if (post.endsWith('/rollback')) {
-    await rolledBack(said, post.split('/')[3], !JSON.parse(body).version);
-  } else if (post.endsWith('/abort')) {
-    await aborted(said);
-  } else if (post.endsWith('/stop')) {
-    await confirmed(`The model is stopped.${followed(said.segments)}`,
-      mayStillServe(post.split('/')[3], undefined, target => said.regions.includes(target.region), said.segments), said.segments);
+  } else if (outcome) {
+    await confirmed(outcome, sent);
   } else {
     finish();
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
@@ -331,47 +327,46 @@ function leaveOnlyClose() {
 
 const followed = segments => segments ? ` These segments followed: ${segments.join(', ')}.` : '';
 
-// The page stands still behind the dialog, so the dialog names a version that the node chose, and regions that may still serve it.
-async function rolledBack({version, regions, remaining, segments}, model, chosen) {
-  const [what, fault] = ['what', 'fault'].map(part => dialog.querySelector(`#ask-${part}`));
-  const request = sent;
-  const result = `${version} is rolled back in ${regions.join(', ')}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`;
+// What is to be said of a rollback, an abort or a stop; undefined for any other change.
+function takenBack(post, said, chosen) {
+  const [, , , model, act] = post.split('/');
+  const {version, regions, remaining, segments, scope} = said;
+  const concerned = target => regions.includes(target.region);
+  if (act === 'stop') return {result: `The model is stopped.${followed(segments)}`, stays: segments, asked: mayStillServe(model, undefined, concerned, segments)};
+  if (act === 'abort') {
+    // the rollout's page names neither agents nor regions outside the rollout that have yet to leave its version
+    const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
+    return {result: 'The rollout is aborted.', asked: mayStillServe(said.model, version, target => scope.includes(target.region) || leaves(target))};
+  }
+  if (act !== 'rollback') return undefined;
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
     + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT` : '';
-  const stays = chosen || kept || segments;
-  if (stays) reopen();
-  what.textContent = `${result} Waiting for the regions to confirm.`;
-  fault.textContent = kept;
-  leaveOnlyClose();
-  const doubts = await mayStillServe(model, version, target => regions.includes(target.region), segments);
-  if (sent !== request) return;
+  return {
+    result: `${version} is rolled back in ${regions.join(', ')}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
+    kept, stays: chosen || kept || segments, asked: mayStillServe(model, version, concerned, segments),
+  };
+}
+
+// The page stands still behind the dialog, so the dialog names a version that the node chose, and regions that may still serve it.
+async function confirmed({result, kept = '', stays, asked}, request) {
+  const [what, fault] = ['what', 'fault'].map(part => dialog.querySelector(`#ask-${part}`));
+  const told = sent === request;
+  if (told) {
+    if (stays) reopen();
+    what.textContent = `${result} Waiting for the regions to confirm.`;
+    fault.textContent = kept;
+    leaveOnlyClose();
+  }
+  const doubts = await asked;
+  if (sent !== request) {
+    if (doubts || (stays && !told)) alert(`${result} ${doubts}${kept}`);
+    return;
+  }
   what.textContent = result;
   if (doubts) {
     reopen();
     fault.textContent = doubts + kept;
   } else if (!stays) {
-    finish();
-    await show();
-  }
-}
-
-// The rollout's page names neither agents nor regions outside the rollout that have yet to leave its version.
-function aborted({model, version, scope}) {
-  const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
-  return confirmed('The rollout is aborted.', mayStillServe(model, version, target => scope.includes(target.region) || leaves(target)));
-}
-
-async function confirmed(result, asked, stays) {
-  const [what, request] = [dialog.querySelector('#ask-what'), sent];
-  what.textContent = `${result} Waiting for the regions to confirm.`;
-  leaveOnlyClose();
-  const doubts = await asked;
-  if (sent !== request) return;
-  what.textContent = result;
-  if (doubts || stays) {
-    reopen();
-    dialog.querySelector('#ask-fault').textContent = doubts;
-  } else {
     finish();
     await show();
   }

@@ -395,10 +395,10 @@ function editPolicy() {
   form.querySelector('#download').addEventListener('click', async event => {
     if (event.detail > 1) return;
     // the text must be savable without a node, too
-    const {proposed = ''} = await Promise.race([check(), new Promise((_, late) => setTimeout(late, 3000))]).catch(() => ({proposed: null}));
+    const {proposed = '', why} = await Promise.race([check(), new Promise((_, late) => setTimeout(late, 3000))]).catch(error => ({proposed: null, why: error?.message.split('. ')[0]}));
     const unseen = proposed !== draft.base && proposed !== warned;
     warned = proposed;
-    const news = proposed === null ? 'This node does not say whether another file was proposed meanwhile' : CHANGED;
+    const news = proposed === null ? `${why ?? 'This node does not answer'}, so another file may have been proposed unnoticed` : CHANGED;
     fault.textContent = unseen ? `${news}, and your text may undo it. To download yours all the same, press the button once more` : '';
     if (unseen) return;
     Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();

@@ -374,6 +374,19 @@ class RollbackDialogTest {
                 "Not confirmed yet by ap-south for digits.pro");
     }
 
+    @ParameterizedTest
+    @CsvSource({"409, Your earlier", "200, still served in ap-south"})
+    void a_late_answer_is_told_behind_another_dialog(int status, String words) throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
+        changesGet("await new Promise(answer => window.answer = answer)");
+        browser.value("window.alert = text => window.told = text; " + CONFIRM);
+        browser.await("keys.length === 1");
+        browser.press("Cancel");
+        browser.press("Stop serving");
+        browser.value("answer(Response.json({regions: [], remaining: ['ap-south']}, {status: " + status + "}))");
+        browser.await("window.told?.includes('" + words + "')");
+    }
+
     @Test
     void a_rollout_asks_again_if_the_model_was_stopped_behind_its_dialog() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Roll out");

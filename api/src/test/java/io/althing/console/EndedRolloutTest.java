@@ -1,0 +1,67 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.http.Settings;
+import io.althing.registry.Command;
+import io.althing.registry.Town;
+import io.althing.resource.TestRegion;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the page of an ended rollout offers to take back. */
+class EndedRolloutTest {
+    private static final String ROLLBACK = ">Emergency rollback<";
+    private static final String QUARANTINE = ">Quarantine<";
+
+    private TestRegion region;
+    private String first;
+
+    @BeforeEach
+    void serveTheFirstVersion(@TempDir Path data) {
+        region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+        region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        Moves.agreeOnPoliciesThatAskForApproval(region);
+        List.of(Town.V1, Town.V2).forEach(version -> Moves.register(region, version));
+        first = Moves.rollOut(region, Town.V1, "[\"eu-west\"]", Town.EU, 4);
+    }
+
+    @AfterEach
+    void stop() {
+        region.close();
+    }
+
+    private String page(String path) {
+        return region.as(Town.OPERATOR).get(path).body();
+    }
+
+    private String rollBack(String version) {
+        return region.as(Town.OPERATOR)
+                .post("/v1/models/digits/rollback", "{\"reason\": \"harm\", \"version\": \"" + version + "\"}").body();
+    }
+
+    @Test
+    void a_replaced_version_can_be_quarantined_and_the_served_one_is_named() {
+        assertThat(page(first)).contains(ROLLBACK).doesNotContain(QUARANTINE);
+        Moves.replace(region, Town.V2, Town.EU);
+        assertThat(page(first)).contains(QUARANTINE, "No rollback will return to v1", "what is served (v2)")
+                .doesNotContain(ROLLBACK);
+        rollBack("v1");
+        assertThat(page(first)).doesNotContain(ROLLBACK, QUARANTINE);
+        assertThat(rollBack("v2")).contains("If v1 is good after all, lift its quarantine");
+    }
+
+    @Test
+    void a_version_that_no_user_got_has_nothing_to_take_back() {
+        String id = region.as(Town.OPERATOR).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v2\"}").json()
+                .getString("id");
+        assertThat(page("/console/rollouts/" + id)).contains(ROLLBACK);
+        region.as(Town.OPERATOR).post("/v1/rollouts/" + id + "/abort", "{\"reason\": \"not now\"}");
+        assertThat(page("/console/rollouts/" + id)).contains("what is served (v1)").doesNotContain(ROLLBACK,
+                QUARANTINE);
+    }
+}
