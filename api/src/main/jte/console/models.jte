@@ -19,7 +19,7 @@
 @template.console.pairs(all = line.entry().tags(), asked = page.search().text("tag"))</td>
 <td data-label="Owner">${line.model().owner()}</td>
 <td>@if(line.served().isEmpty())<span class="empty">served nowhere</span>@endif
-@for(var target : line.served())<div>${target.region().value()}: ${target.words()}@if(!target.confirmed()) <span class="doubtful">not confirmed</span>@endif</div>@endfor</td>
+@for(var each : line.served())<div>${each.target().region().value()}: ${each.words()}@if(!each.target().confirmed()) <span class="doubtful">not confirmed</span>@endif</div>@endfor</td>
 <td>@if(line.latest().isPresent())<a href="/console/rollouts/${line.latest().get().id().value()}">rollout of ${line.latest().get().version().value()}</a> <span class="state">${Words.of(line.latest().get().state())}</span>@endif</td>
 <td class="note">@template.console.time(at = line.model().createdAt())</td></tr>
 @endfor

@@ -1,10 +1,10 @@
 package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
 import io.althing.catalog.VersionEntries;
+import io.althing.catalog.VersionSearch;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
 import io.althing.console.PageServer.Draft;
@@ -19,7 +19,6 @@ import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.page.Words;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
@@ -27,7 +26,6 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
-import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionId;
 import io.althing.search.AuditSearch;
 import io.althing.search.StateSubjects;
@@ -38,7 +36,6 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -252,26 +249,9 @@ public final class ConsoleResource implements Resource {
         }
     }
 
-    /** The highest numbers first. */
     private List<VersionId> newest(ModelName model) {
-        List<VersionId> numbered = api.store()
-                .read(new Consistency.Local(), state -> Arrays.stream(DeclaredStage.values())
-                        .flatMap(stage -> state.range(Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, stage),
-                                Optional.empty(), NEWEST + 1).stream())
-                        .flatMap(row -> state.get(Table.VERSION_DETAILS, row.value().key()).stream())
-                        .sorted(Comparator.comparingLong(VersionDetails::number).reversed())
-                        .map(VersionDetails::version).toList())
-                .join().value();
-        return numbered.isEmpty() ? registered(model) : numbered;
-    }
-
-    /** Versions have no numbers below {@link FeatureLevel#CATALOG}. */
-    private List<VersionId> registered(ModelName model) {
-        return history
-                .newest(EntryFilter.ALL.with(EntryField.MODEL, model.value()).with(EntryField.ACTION,
-                        "register-version"), NEWEST + 1)
-                .stream().flatMap(entry -> entry.events(Event.VersionRegistered.class))
-                .map(Event.VersionRegistered::version).toList();
+        return read(state -> VersionSearch.of(Optional.of(model)).page(state, Optional.empty(), NEWEST + 1))
+                .items().stream().map(entry -> entry.version().version()).toList();
     }
 
     /** The page with these versions and those that are served. */

@@ -80,9 +80,9 @@ public record Figures(String region, String verdict, String reason, List<Metric>
             case "rate" -> {
                 double percent = less ? -100 : 100;
                 yield range
-                        ? String.format(Locale.ROOT, "%+.1f to %+.1f", percent * Math.clamp(low, -1, 1),
-                                percent * Math.clamp(high, -1, 1))
-                        : String.format(Locale.ROOT, "%+.2f points", percent * Math.clamp(estimate, -1, 1));
+                        ? judged("%.1f", percent * Math.clamp(low, -1, 1)) + " to "
+                                + judged("%.1f", percent * Math.clamp(high, -1, 1))
+                        : judged("%.2f points", percent * Math.clamp(estimate, -1, 1));
             }
             case "quantile" -> range
                     ? String.format(Locale.ROOT, "%.2f to %.2f", low, high)
@@ -91,6 +91,12 @@ public record Figures(String region, String verdict, String reason, List<Metric>
                     ? String.format(Locale.ROOT, "%+.3g to %+.3g", low, high)
                     : String.format(Locale.ROOT, "%+.3g", estimate);
         };
+    }
+
+    /** The verdict's sentence gives the metric's own sign, and the table counts failures, so a sign here could contradict it. */
+    private static String judged(String format, double loss) {
+        String size = String.format(Locale.ROOT, format, Math.abs(loss));
+        return size.equals(String.format(Locale.ROOT, format, 0.0)) ? size : size + (loss > 0 ? " worse" : " better");
     }
 
     private static String chart(JsonNode path) {

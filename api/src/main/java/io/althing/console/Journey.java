@@ -95,7 +95,8 @@ public record Journey(Rollout rollout, List<Part> parts) {
                     return Regions.lingering(state, target).contains(rollout.version())
                             ? "not confirmed yet, may still serve " + rollout.version() + "; "
                             : "";
-                }).orElse("") + part.why();
+                }).orElse("") + part.why()
+                + (part.recovery() == RegionRollout.Recovery.WATCHING ? "; watches whether its users recover" : "");
     }
 
     /** A region stays promoted in the rollout whatever it serves; this tells where the two differ. */

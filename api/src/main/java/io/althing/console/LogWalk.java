@@ -44,14 +44,19 @@ record LogWalk(AuditSearch search) {
                 .flatMap(entry -> entry.events(type).map(event -> new Found<>(event, entry)));
     }
 
-    /** The entry that registered the version. It is found by its time, since the version and its model may have had other names. */
+    /** The entry that registered the version. It is found by its time, since the version and its model may have had other names; an imported one by its name. */
     Optional<Found<Event.VersionRegistered>> registration(ModelVersion version) {
         Instant at = version.createdAt().truncatedTo(ChronoUnit.MILLIS);
         return back(Event.VersionRegistered.class,
                 EntryFilter.ALL.between(Optional.of(at), Optional.of(at.plusMillis(1))), Optional.empty())
                 .filter(found -> found.event().artifacts().equals(version.artifacts()))
                 .max(Comparator.comparingInt(found -> (found.event().model().equals(version.model()) ? 1 : 0)
-                        + (found.event().version().equals(version.version()) ? 1 : 0)));
+                        + (found.event().version().equals(version.version()) ? 1 : 0)))
+                .or(() -> back(Event.VersionRegistered.class,
+                        about(version.model()).with(EntryField.VERSION, version.version().value()), Optional.empty())
+                        .filter(found -> found.event().version().equals(version.version())
+                                && found.event().artifacts().equals(version.artifacts()))
+                        .findFirst());
     }
 
     /** The entries about the model. */

@@ -37,8 +37,11 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
         lines = List.copyOf(lines);
     }
 
+    /** A region's target, and its versions in words. */
+    public record Serving(ServingTarget target, String words) {}
+
     /** @param served the targets that name a version or may still be served */
-    public record Line(ModelEntry entry, List<ServingTarget> served, Optional<Rollout> latest) {
+    public record Line(ModelEntry entry, List<Serving> served, Optional<Rollout> latest) {
         public Line {
             served = List.copyOf(served);
         }
@@ -146,7 +149,8 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
 
     private static Line line(RegistryState state, ModelEntry entry) {
         String name = entry.model().name().value();
-        return new Line(entry, state.all(Table.TARGETS, name + "/").stream().filter(ModelList::serves).toList(),
+        return new Line(entry, state.all(Table.TARGETS, name + "/").stream().filter(ModelList::serves)
+                .map(target -> new Serving(target, CanaryWords.target(state, target))).toList(),
                 state.get(Table.ACTIVE_ROLLOUTS, name).or(() -> state.get(Table.LATEST_ROLLOUTS, name))
                         .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))
                         .filter(rollout -> RolloutList.belongs(rollout, entry.model())));

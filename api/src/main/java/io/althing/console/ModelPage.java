@@ -118,6 +118,8 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
             }
             var notes = new ArrayList<String>();
             target.canary().filter(c -> c.version().equals(version)).ifPresent(c -> notes.add(share));
+            target.canary().filter(c -> !c.version().equals(version) && c.live() == 2 * HALF)
+                    .ifPresent(c -> notes.add("no users beside " + c.version()));
             if (target.fault().filter(fault -> fault.version().equals(version)).isPresent()) {
                 notes.add("cannot serve it");
             } else if (!target.confirmed()) {
@@ -165,7 +167,7 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
                 + (regions.away().isEmpty()
                         ? ""
                         : "Absent or on hold, and left out: " + String.join(", ", regions.away()) + ". ")
-                + version.quarantine()
+                + regions.ends() + version.quarantine()
                         .map(why -> "It is quarantined (" + why + "); with a reason it is rolled out all the same.")
                         .orElse("");
     }

@@ -82,6 +82,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         Clock now = StepGates.clock(state, Instant.now());
         List<Rollout> shown = Rollout.current(state)
                 .flatMap(latest -> Stream.concat(Stream.of(latest), past.before(state, latest).stream())).distinct()
+                .filter(rollout -> state.get(Table.MODELS, rollout.model().value())
+                        .filter(model -> RolloutList.belongs(rollout, model)).isPresent())
                 .sorted(Comparator.comparing(Rollout::model)).toList();
         for (Rollout rollout : shown) {
             need(rollout).ifPresent(needs::add);
@@ -97,6 +99,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         }
         state.all(Table.TARGETS, "").stream()
                 .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
+                .filter(t -> state.get(Table.MODELS, t.model().value()).isPresent())
                 .forEach(target -> need(state, target, past).ifPresent(needs::add));
         state.all(Table.TARGETS, "").forEach(target -> Dependencies.unmet(state, target)
                 .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
@@ -286,7 +289,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                     + ", which was rolled back or aborted there: roll out another version, or stop serving there";
         } else if (skipped.isPresent()) {
             VersionId meant = skipped.get().version();
-            words = " went back to " + target.model() + " " + target.words() + ", because it could not serve " + meant
+            words = " went back to " + target.model() + " " + CanaryWords.target(state, target)
+                    + ", because it could not serve " + meant
                     + ": " + skipped.get().why() + ". Once that is mended: althing rollout start " + target.model()
                     + " " + meant + " --regions " + target.region();
         }

@@ -4,8 +4,10 @@ import io.althing.registry.Actor;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Segment;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.util.HashMap;
@@ -22,15 +24,17 @@ import java.util.stream.Stream;
  * @param main the model of which this one is a segment
  * @param segments whether it has any
  * @param served the stable versions and canaries of all regions
+ * @param effects what a rollback of each of them would do now, and one that names no version
  * @param bases  of the micro-versions that are stable somewhere
  */
 public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments,
         List<VersionId> served,
-        Map<VersionId, VersionId> bases) {
+        Map<Optional<VersionId>, String> effects, List<VersionId> bases) {
     public Recall {
         regions = List.copyOf(regions);
         served = List.copyOf(served);
-        bases = Map.copyOf(bases);
+        effects = Map.copyOf(effects);
+        bases = List.copyOf(bases);
     }
 
     public boolean stopped() {
@@ -47,20 +51,31 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         // a token outlives a region, and a rollback that names a removed one is refused
         List<Region> present = named.stream().filter(region -> state.get(Table.REGIONS, region.value()).isPresent())
                 .toList();
-        Map<VersionId, VersionId> bases = new HashMap<>();
-        state.all(Table.TARGETS, model + "/").stream().flatMap(target -> target.stable().stream())
-                .forEach(version -> state.get(Table.VERSIONS, Table.key(model, version))
-                        .flatMap(row -> row.lineage().base()).ifPresent(base -> bases.put(version, base)));
+        List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
+        List<VersionId> served = targets.stream().flatMap(target -> Stream.concat(target.stable().stream(),
+                target.canary().map(CanaryShare::version).stream())).distinct().toList();
+        var preview = new Preview(state, layout.actor());
+        Map<Optional<VersionId>, String> effects = new HashMap<>();
+        served.forEach(
+                version -> effects.put(Optional.of(version), preview.rollback(model, Optional.of(version), present)));
+        // otherwise the registry may read all rollouts to choose a version, which is too slow for a page
+        if (state.get(Table.LATEST_ROLLOUTS, model.value()).stream()
+                .flatMap(latest -> state.all(Table.REGION_ROLLOUTS, latest.rollout() + "/").stream())
+                .anyMatch(RegionRollout::full)
+                || targets.stream().flatMap(target -> target.canary().stream()).anyMatch(canary -> canary.live() > 0)) {
+            effects.put(Optional.empty(), preview.rollback(model, Optional.empty(), present));
+        }
+        List<VersionId> bases = targets.stream().flatMap(target -> target.stable().stream())
+                .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version))
+                        .flatMap(row -> row.lineage().base()).stream())
+                .toList();
         return new Recall(
                 layout.has(Actor.Role.OPERATOR)
                         && limits.stream()
                                 .allMatch(own -> own.include(model) && own.include(Segment.mainModel(state, model)))
                         && (named.isEmpty() || !present.isEmpty()),
                 present, Segment.heldBy(state, model).map(Segment::model),
-                !Segment.of(state, model).isEmpty(),
-                state.all(Table.TARGETS, model + "/").stream().flatMap(target -> Stream.concat(target.stable().stream(),
-                        target.canary().map(CanaryShare::version).stream())).distinct().toList(),
-                bases);
+                !Segment.of(state, model).isEmpty(), served, effects, bases);
     }
 
     /** What a rollback of the newest version is asked for with. */
@@ -85,23 +100,19 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         String newest = "The newest version that this model's users got";
         return (regions.isEmpty()
                 ? newest + " is taken back from all users at once and quarantined."
-                : limited(newest)) + ofSegments();
+                : limited(newest)) + ofSegments() + effects.getOrDefault(Optional.<VersionId>empty(), "");
     }
 
     /** What a person is told who is about to roll the version back. */
     public String words(VersionId version) {
-        String target = bases.containsKey(version)
-                ? "its base " + bases.get(version)
-                        + ", or to an earlier version if that has failed; a canary returns to the stable version"
-                : "the last good version that it served";
         return (regions.isEmpty()
-                ? "Every region stops serving " + version + " at once and returns to " + target + ". "
-                        + version + " will be quarantined."
+                ? version + " is taken back from all users at once and quarantined."
                 : limited(version.value()))
                 + ofSegments()
-                + (bases.containsValue(version)
+                + (bases.contains(version)
                         ? " Regions keep its micro-versions; roll those back on the model's page."
-                        : "");
+                        : "")
+                + effects.getOrDefault(Optional.of(version), " As of now, no region is to serve it.");
     }
 
     /** What a person is told who is about to roll back a version that no region serves. */

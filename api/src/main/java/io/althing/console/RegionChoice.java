@@ -15,8 +15,10 @@ import java.util.List;
  *
  * @param unserved those of them that serve nothing of the model
  * @param away the cluster's regions that are absent or on hold
+ * @param ends what a rollout's beginning would end of the one before, in words
+
  */
-public record RegionChoice(List<String> offered, List<String> unserved, List<String> away) {
+public record RegionChoice(List<String> offered, List<String> unserved, List<String> away, String ends) {
     public RegionChoice {
         offered = List.copyOf(offered);
         unserved = List.copyOf(unserved);
@@ -38,7 +40,8 @@ public record RegionChoice(List<String> offered, List<String> unserved, List<Str
                 offered.stream().filter(region -> !served.contains(region)).map(Region::value)
                         .toList(),
                 state.all(Table.REGIONS, "").stream().map(RegionRecord::region)
-                        .filter(region -> !present.contains(region)).map(Region::value).toList());
+                        .filter(region -> !present.contains(region)).map(Region::value).toList(),
+                new Preview(state, layout.actor()).nextRollout(model));
     }
 
     private static List<Region> serving(RegistryState state, ModelName model) {

@@ -5,11 +5,6 @@ import io.althing.history.LogEntry;
 import io.althing.page.Words;
 import io.althing.registry.Actor;
 import io.althing.registry.Clock;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.NodeId;
-import io.althing.registry.Outcome;
-import io.althing.registry.Proposal;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -22,7 +17,6 @@ import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
 import io.althing.registry.rules.Questions;
-import io.althing.registry.rules.Registry;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,18 +33,19 @@ import java.util.stream.Stream;
  * @param ballots its rollback votes, the newest first
  * @param approvers the roles whose approval it waits for
  * @param waivable the regions that a person can let go on without a result of their analysis
- * @param onAbort the targets that an abort by the reader would change
+ * @param onAbort what an abort by the reader would change
+ * @param onStart what its beginning would end of the rollout before
 
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reach, Journey journey, boolean approvable,
-        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, List<Event.TargetChanged> onAbort,
+        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onStart,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Shares> shares, List<StoryLine> story) {
     private static final String WITHOUT_EVIDENCE = "{\"withoutEvidence\":true}";
 
     public RolloutPage {
         waivable = List.copyOf(waivable);
-        onAbort = List.copyOf(onAbort);
+
         approvers = List.copyOf(approvers);
         figures = List.copyOf(figures);
         ballots = List.copyOf(ballots);
@@ -65,7 +60,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
         static Reach of(RegistryState state, Rollout rollout) {
             VersionId version = rollout.version();
             List<ServingTarget> targets = state.all(Table.TARGETS, rollout.model() + "/");
-            if (!rollout.state().ended()
+            if (!(rollout.state().ended() || rollout.state() == Rollout.State.ROLLED_BACK)
                     || targets.stream()
                             .anyMatch(target -> target.names(version) || target.lingering().contains(version))) {
                 return SERVED;
@@ -143,11 +138,10 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
     /** What the dialog says before the action is sent; empty if its name says enough. */
     public String effect(Action action) {
         if (action.path().endsWith("/abort")) {
-            return onAbort.stream()
-                    .map(target -> target.region() + target.stable()
-                            .map(version -> " will serve " + target.model() + " " + version + " to everybody.")
-                            .orElse(" will serve no version of " + target.model() + " any more."))
-                    .collect(Collectors.joining(" "));
+            return onAbort;
+        }
+        if (action.name().equals("Approve")) {
+            return onStart.strip();
         }
         String regions = waivable.stream().map(Region::value).collect(Collectors.joining(", "));
         if (waivable.isEmpty() || !action.path().endsWith("/resume")) {
@@ -178,6 +172,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
 
     static Optional<RolloutPage> of(RegistryState state, RolloutId id, PageLayout layout) {
         Clock now = StepGates.clock(state, Instant.now());
+        var preview = new Preview(state, layout.actor());
         return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(layout.about(rollout.model()),
                 state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                         .map(version -> Recall.of(state, rollout.model(), layout)),
@@ -190,19 +185,9 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                                 .noneMatch(layout.actor().people()::contains),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now.time()), Questions.waivable(state, rollout, now.time()),
-                onAbort(state, rollout, layout, now.time()), List.of(),
+                preview.abort(rollout), preview.nextRollout(rollout.model()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), List.of(), List.of()));
-    }
-
-    private static List<Event.TargetChanged> onAbort(RegistryState state, Rollout rollout, PageLayout layout,
-            Instant now) {
-        var abort = new Proposal("console", layout.actor(), new NodeId("console"), Optional.empty(),
-                new Command.AbortRollout(rollout.id(), "a preview"));
-        return !rollout.state().ended() && Registry.dryRun(state, abort, now) instanceof Outcome.Accepted accepted
-                ? accepted.events().stream().filter(Event.TargetChanged.class::isInstance)
-                        .map(Event.TargetChanged.class::cast).toList()
-                : List.of();
     }
 
     /** The state names only the last vote; the story has those before it. */
@@ -214,7 +199,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
 
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
         return new RolloutPage(layout, recall, reach, journey, approvable, approvers, promotion, waivable, onAbort,
-                live,
+                onStart, live,
                 votes,
                 difference,
                 traffic, happened);

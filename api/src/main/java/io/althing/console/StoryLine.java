@@ -6,8 +6,10 @@ import io.althing.history.Happened;
 import io.althing.history.LogEntry;
 import io.althing.registry.Event;
 import io.althing.registry.RollbackVoteId;
+import io.althing.registry.VersionRef;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -35,10 +37,13 @@ public record StoryLine(Happened entry, List<Link> links) {
     /** @param fields what the entry is found by */
     static StoryLine of(LogEntry entry, Map<EntryField, Set<String>> fields, RolloutSubjects subjects) {
         Set<String> models = fields.getOrDefault(EntryField.MODEL, Set.of());
-        Stream<Link> versions = models.stream().filter(model -> models.size() == 1)
-                .flatMap(model -> fields.getOrDefault(EntryField.VERSION, Set.of()).stream().limit(MOST).map(
-                        version -> new Link("version " + version,
-                                "/console/models/" + model + "/versions/" + version)));
+        Stream<Link> versions = models.stream().flatMap(model -> (models.size() == 1
+                ? fields.getOrDefault(EntryField.VERSION, Set.of()).stream()
+                : entry.events().stream().flatMap(event -> named(event).stream())
+                        .filter(ref -> ref.model().value().equals(model)).map(ref -> ref.version().value()).distinct())
+                .map(version -> new Link((models.size() == 1 ? "version" : model) + " " + version,
+                        "/console/models/" + model + "/versions/" + version)))
+                .limit(MOST);
         Stream<Link> rollouts = fields.getOrDefault(EntryField.ROLLOUT, Set.of()).stream().limit(MOST)
                 .flatMap(id -> subjects.of(id).stream().map(subject -> new Link(
                         "rollout of " + (models.size() > 1 ? subject.model() + " " : "") + subject.version(),
@@ -46,6 +51,17 @@ public record StoryLine(Happened entry, List<Link> links) {
         return new StoryLine(Happened.of(entry).about(models),
                 Stream.of(models.stream().limit(MOST).map(model -> new Link(model, "/console/models/" + model)),
                         versions, rollouts, votes(entry, subjects), policies(entry)).flatMap(each -> each).toList());
+    }
+
+    /** For entries about several models, whose fields do not tell which version is whose. */
+    private static Optional<VersionRef> named(Event event) {
+        return switch (event) {
+            case Event.ModelRolledBack e -> Optional.of(new VersionRef(e.model(), e.version()));
+            case Event.VersionQuarantined e -> Optional.of(new VersionRef(e.model(), e.version()));
+            case Event.VersionRegistered e -> Optional.of(new VersionRef(e.model(), e.version()));
+            case Event.TargetChanged e -> e.stable().map(version -> new VersionRef(e.model(), version));
+            default -> Optional.empty();
+        };
     }
 
     /** The rollback votes that the entry opens, adds to or ends. */

@@ -4,10 +4,12 @@ import io.althing.audit.json.Json;
 import io.althing.codec.RecordJson;
 import io.althing.page.FieldChange;
 import io.althing.registry.Artifact;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.util.Comparator;
@@ -30,10 +32,22 @@ public record Difference(VersionId before, List<FieldChange> changes) {
     /** Between a rollout's version and the one that its regions served before, preferably a region that has begun; empty if they served none. */
     public static Optional<Difference> of(RegistryState state, Rollout rollout) {
         return state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                .sorted(Comparator.comparing(part -> part.step() < 0)).map(RegionRollout::previous)
+                .sorted(Comparator.comparing(part -> part.step() < 0))
+                .map(part -> rollout.state() == Rollout.State.AWAITING_APPROVAL
+                        ? state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                                .flatMap(target -> toBeReplaced(state, target))
+                        : part.previous())
                 .flatMap(Optional::stream).filter(before -> !before.equals(rollout.version())).findFirst()
                 .flatMap(before -> version(state, rollout, before).flatMap(old -> version(state, rollout,
                         rollout.version()).map(fresh -> between(old, fresh))));
+    }
+
+    /** The version that the region's next rollout is compared with: its beginning makes a monitored canary the stable one. */
+    public static Optional<VersionId> toBeReplaced(RegistryState state, ServingTarget target) {
+        return target.canary()
+                .filter(canary -> state.get(Table.REGION_ROLLOUTS, Table.key(canary.rollout(), target.region()))
+                        .filter(part -> part.phase() == RegionRollout.Phase.MONITORING).isPresent())
+                .map(CanaryShare::version).or(target::stable);
     }
 
     private static Optional<ModelVersion> version(RegistryState state, Rollout rollout, VersionId version) {

@@ -29,6 +29,6 @@ class FiguresTest {
     @Test
     void a_range_begins_at_its_lower_end_where_less_is_worse() throws IOException {
         assertThat(whereLessIsWorse("mean", 0).range()).isEqualTo("-0.300 to +0.100");
-        assertThat(whereLessIsWorse("rate", 20).range()).isEqualTo("-10.0 to +30.0");
+        assertThat(whereLessIsWorse("rate", 20).range()).isEqualTo("10.0 better to 30.0 worse");
     }
 }

@@ -120,7 +120,7 @@ class RollbackDialogTest {
         browser.value(CONFIRM);
         browser.await(ANSWERED);
         assertThat(browser.value("ask.innerText").asText())
-                .contains("v3 is already rolled back", "stops serving v2").doesNotContain("althing rollback");
+                .contains("v3 is already rolled back", "v2 is taken back").doesNotContain("althing rollback");
         assertThat(browser.value("ask.querySelector('form').checkValidity()").asBoolean()).isFalse();
 
         browser.type("#ask-words", "v2 is wrong, too");
@@ -136,7 +136,7 @@ class RollbackDialogTest {
         v3IsRolledBack();
         browser.value(CONFIRM);
         browser.await(ANSWERED);
-        assertThat(browser.value("ask.innerText").asText()).doesNotContain("stops serving")
+        assertThat(browser.value("ask.innerText").asText()).doesNotContain("v2 is taken back")
                 .contains("v3 is already rolled back", "press \"Roll back\" beside");
     }
 

@@ -74,13 +74,13 @@ class RolloutPageTest {
     }
 
     @Test
-    void the_rollback_on_an_old_rollouts_page_says_what_is_served() {
+    void the_dialog_of_a_rollback_says_what_regions_will_serve() {
         Town town = Town.serving();
+        assertThat(Recall.of(town.state(), Town.DIGITS, FRAME).words(Town.V1))
+                .contains("would be refused: no region has served another");
         town.live(Town.V2);
-        Recall recall = Recall.of(town.state(), Town.DIGITS, FRAME);
-
-        assertThat(recall.words(Town.V1)).contains("serve v2 now, not v1", "no rollback returns to v1");
-        assertThat(recall.words(Town.V2)).startsWith("Every region stops serving v2");
+        assertThat(Recall.of(town.state(), Town.DIGITS, FRAME).words())
+                .endsWith("that is v2: ap-south, eu-west, us-east will serve digits v1 to everybody.");
     }
 
     @Test

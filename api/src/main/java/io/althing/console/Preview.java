@@ -1,0 +1,112 @@
+package io.althing.console;
+
+import io.althing.registry.Actor;
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.ModelName;
+import io.althing.registry.NodeId;
+import io.althing.registry.Outcome;
+import io.althing.registry.Proposal;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.Registry;
+import io.althing.registry.rules.StepGates;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a button would do if the reader pressed it now, in words for its dialog. */
+record Preview(RegistryState state, Actor reader) {
+    private static final String REASON = "a preview";
+
+    String abort(Rollout rollout) {
+        return !rollout.state().ended()
+                && outcome(new Command.AbortRollout(rollout.id(), REASON)) instanceof Outcome.Accepted accepted
+                        ? targets(accepted).map(target -> target.region() + serves(target))
+                                .collect(Collectors.joining(" "))
+                        : "";
+    }
+
+    /** @param version empty for the one that the registry chooses; its refusals pass with time, and are not told */
+    String rollback(ModelName model, Optional<VersionId> version, List<Region> regions) {
+        return switch (outcome(new Command.RollbackModel(model, version, Optional.empty(), regions, REASON))) {
+            case Outcome.Rejected refused ->
+                version.isPresent() ? " As of now, this would be refused: " + refused.rejection().detail() : "";
+            case Outcome.Accepted accepted -> {
+                var back = events(accepted, Event.ModelRolledBack.class).filter(event -> event.model().equals(model))
+                        .findFirst();
+                String moves = targets(accepted).collect(Collectors.groupingBy(this::serves, LinkedHashMap::new,
+                        Collectors.mapping(target -> target.region().value(), Collectors.joining(", "))))
+                        .entrySet().stream().map(alike -> alike.getValue() + alike.getKey())
+                        .collect(Collectors.joining(" "));
+                yield " As of now"
+                        + back.filter(event -> version.isEmpty()).map(event -> " that is " + event.version()).orElse("")
+                        + ": "
+                        + (moves.isEmpty() ? "no region changes what it serves." : moves)
+                        + back.map(event -> kept(event, regions, accepted)).orElse("");
+            }
+        };
+    }
+
+    private String kept(Event.ModelRolledBack back, List<Region> asked, Outcome.Accepted accepted) {
+        String regions = state.all(Table.TARGETS, back.model() + "/").stream()
+                .filter(target -> target.names(back.version()))
+                .map(ServingTarget::region).filter(region -> asked.isEmpty() || asked.contains(region))
+                .filter(region -> targets(accepted)
+                        .noneMatch(target -> target.model().equals(back.model()) && target.region().equals(region)))
+                .map(Region::value).collect(Collectors.joining(", "));
+        return regions.isEmpty()
+                ? ""
+                : " " + regions + " will keep " + back.version() + ", for want of another good version.";
+    }
+
+    /** What the model's next rollout ends when it begins; empty if nothing. */
+    String nextRollout(ModelName model) {
+        return state.get(Table.LATEST_ROLLOUTS, model.value())
+                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value())).map(former -> {
+                    boolean watched = former.state() == Rollout.State.ROLLING_BACK
+                            || state.all(Table.REGION_ROLLOUTS, former.id() + "/").stream()
+                                    .anyMatch(part -> part.recovery() == RegionRollout.Recovery.WATCHING);
+                    return (former.state() == Rollout.State.MONITORING
+                            ? "When this rollout begins, the monitoring of " + former.version()
+                                    + " ends, and it becomes the stable version. "
+                            : "")
+                            + (watched
+                                    ? "Regions still watch whether users recover from " + former.version()
+                                            + ". If this rollout begins before they know, that counts as not recovered and may alert a person. "
+                                    : "");
+                }).orElse("");
+    }
+
+    private Outcome outcome(Command command) {
+        return Registry.dryRun(state, new Proposal("console", reader, new NodeId("console"), Optional.empty(), command),
+                StepGates.clock(state, Instant.now()).time());
+    }
+
+    /** One decision may change a target twice; the last change counts. */
+    private static Stream<Event.TargetChanged> targets(Outcome.Accepted accepted) {
+        return events(accepted, Event.TargetChanged.class)
+                .collect(Collectors.toMap(target -> Table.key(target.model(), target.region()),
+                        target -> target, (first, last) -> last, LinkedHashMap::new))
+                .values().stream();
+    }
+
+    private static <E extends Event> Stream<E> events(Outcome.Accepted accepted, Class<E> type) {
+        return accepted.events().stream().filter(type::isInstance).map(type::cast);
+    }
+
+    private String serves(Event.TargetChanged target) {
+        return target.stable().map(version -> " will serve " + target.model() + " " + version
+                + target.canary().map(canary -> ", with " + canary.version() + " as the canary.")
+                        .orElse(" to everybody."))
+                .orElse(" will serve no version of " + target.model() + " any more.");
+    }
+}

@@ -1,0 +1,47 @@
+package io.althing.console;
+
+import static io.althing.registry.Town.DIGITS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.history.Difference;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What pages and dialogs say while the rollout before still monitors its version or watches its users. */
+class PreviewTest {
+    private static final PageLayout FRAME = new PageLayout("Rollout", "overview", Town.AP, Town.OPERATOR,
+            Optional.empty(), true, Optional.empty());
+
+    private final Town town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)),
+            global -> global);
+
+    @Test
+    void an_approver_compares_with_the_monitored_version_and_learns_that_its_monitoring_ends() {
+        town.live(Town.V2);
+        RolloutPage page = RolloutPage.of(town.state(), town.requests(Town.V3), FRAME).orElseThrow();
+        assertThat(page.difference()).map(Difference::before).contains(Town.V2);
+        assertThat(page.effect(page.actions().getFirst())).contains("the monitoring of v2 ends");
+    }
+
+    @Test
+    void a_rollback_of_the_holdbacks_version_says_that_users_get_the_newer_one() {
+        town.live(Town.V2);
+        assertThat(Recall.of(town.state(), DIGITS, FRAME).words(Town.V1))
+                .endsWith("will serve digits v2 to everybody.");
+    }
+
+    @Test
+    void the_watch_after_a_rollback_is_shown_and_the_next_rollout_is_warned_of_it() {
+        RolloutId id = town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        RolloutPage page = RolloutPage.of(town.state(), id, FRAME).orElseThrow();
+        assertThat(page.journey().parts()).allMatch(part -> part.waits().endsWith("watches whether its users recover"));
+        assertThat(page.reach()).isEqualTo(RolloutPage.Reach.GONE);
+        assertThat(RegionChoice.of(town.state(), DIGITS, FRAME).ends()).contains("recover from v2",
+                "may alert a person");
+    }
+}
