@@ -80,15 +80,17 @@ class Api:
         while True:
             first = not causes
             worth_repeating = False
-            for region in sorted(self._cluster.apis, key=lambda name: name != self.region):
+            self._cluster.follow()
+            for region, api in sorted(self._cluster.apis.items(), key=lambda each: each[0] != self.region):
+                place = f"{region} at {api}"
                 try:
-                    answer = send(self._cluster.apis[region].rstrip("/"), first)
+                    answer = send(api.rstrip("/"), first)
                 except NotSent as error:
-                    causes[region] = str(error)
+                    causes[place] = str(error)
                     worth_repeating |= not isinstance(error, Untrusted)
                     continue
                 except Unanswered as error:
-                    causes[region] = str(error)
+                    causes[place] = str(error)
                     unknown = worth_repeating = True
                     continue
                 if answer.status < 300 and answer.json:
@@ -100,7 +102,7 @@ class Api:
                 if by_node and not passing and not (unknown and key and answer.status in (401, 403)):
                     self.region = region
                     raise refusal(answer.json)
-                causes[region] = answer.json["detail"] if by_node else _of_proxy(answer.status)
+                causes[place] = answer.json["detail"] if by_node else _of_proxy(answer.status)
                 unknown |= answer.status >= 500 and not (by_node and answer.status in _BUSY)
                 worth_repeating |= passing
             if not worth_repeating or time.monotonic() >= end:
@@ -108,7 +110,7 @@ class Api:
             time.sleep(_PAUSE_SECONDS)
 
     def _given_up(self, causes: dict[str, str], key: str | None) -> Exception:
-        tried = "".join(f"\n  {region} at {self._cluster.apis[region]}: {why}" for region, why in causes.items())
+        tried = "".join(f"\n  {place}: {why}" for place, why in causes.items())
         if key is None:
             return Unavailable(f"no region can answer, and nothing was changed; see `althing status`{tried}")
         return OutcomeUnknown(

@@ -6,7 +6,7 @@ import json
 import os
 import re
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -25,15 +25,25 @@ class Cluster:
                 f"there is no {self.file}; start a cluster with `althing up`, or name its endpoints.json"
                 " as Client(target) or in ALTHING_TARGET"
             )
-        with _json(self.file, "a cluster's endpoints.json") as endpoints:
-            regions = endpoints["regions"]
-            self.apis: dict[str, str] = {each["region"]: each["api"] for each in regions}
-            self.operations: dict[str, str | None] = {each["region"]: each.get("operations") for each in regions}
-            self.authorities = self.file.parent / endpoints["authorities"] if "authorities" in endpoints else None
-        if not self.apis:
-            raise InvalidInput(f"{self.file} names no regions; give a cluster's endpoints.json")
+        self._read()
         self._token = token if token is not None else os.environ.get("ALTHING_TOKEN", "").strip() or None
         self._last_token: str | None = None
+
+    def _read(self) -> None:
+        with _json(self.file, "a cluster's endpoints.json") as endpoints:
+            regions = endpoints["regions"]
+            apis: dict[str, str] = {each["region"]: each["api"] for each in regions}
+            operations: dict[str, str | None] = {each["region"]: each.get("operations") for each in regions}
+            authorities = self.file.parent / endpoints["authorities"] if "authorities" in endpoints else None
+        if not apis:
+            raise InvalidInput(f"{self.file} names no regions; give a cluster's endpoints.json")
+        self.apis, self.operations, self.authorities = apis, operations, authorities
+
+    def follow(self) -> None:
+        """Takes the addresses that the file has now, unless it is being rewritten or is a pipe."""
+        if os.path.isfile(self.file):
+            with suppress(InvalidInput):
+                self._read()
 
     def token(self) -> str:
         """Files are read at each call, since a token may be replaced while a rollout is watched."""

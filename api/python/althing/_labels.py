@@ -16,6 +16,7 @@ _LARGEST = 16 << 20
 
 def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | None) -> dict[str, int]:
     """Sends them once: an item that names a user could meet that user's next request the second time."""
+    cluster.follow()
     url = _address(cluster, agent)
     items = [{"model": model, **item} for item in _items(labels)]
     if any(item["model"] != model for item in items):

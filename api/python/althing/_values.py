@@ -58,8 +58,24 @@ def texts(values: Mapping[str, Any]) -> dict[str, str]:
 
 
 def _text(value: Any) -> str:
-    # as a Python float, NumPy's float32 0.95 would be 0.949999988079071
-    single = getattr(value, "shape", None) == () and getattr(value, "dtype", None) in ("float32", "float16")
-    text = str(value if single else plain(sorted(value, key=str) if isinstance(value, (set, frozenset)) else value))
+    text = str(_builtin(value))
     # a memory address would make each run's request another one
     return text if isinstance(value, str) else re.sub(r" at 0x[0-9a-fA-F]+", "", text)
+
+
+def _builtin(value: Any) -> Any:
+    """With Python's own types at every depth, whose texts do not change with a library's release."""
+    if isinstance(value, type):
+        return value
+    dtype = str(getattr(value, "dtype", ""))
+    if getattr(value, "shape", None) == () and dtype.startswith(("float32", "float16", "datetime", "timedelta")):
+        # tolist() would make 0.949999988079071 of 0.95, and nanoseconds of a time
+        return float(str(value)) if dtype.startswith("float") else str(value)
+    labels = list(value.keys()) if dtype and hasattr(value, "keys") else []
+    if type(value) is dict or (labels != list(range(len(labels))) and len(set(labels)) == len(labels)):
+        return {_builtin(name): _builtin(each) for name, each in dict(value).items()}
+    if isinstance(value, (set, frozenset)):
+        value = sorted(value, key=str)
+    if type(value) in (list, tuple):
+        return type(value)(_builtin(each) for each in value)
+    return plain(value)

@@ -7,7 +7,7 @@ from ._errors import RolloutFailed
 from ._records import Json, Rollout
 
 _FAILED = ("succeeded-partly", "aborted", "rolled-back", "recovered", "escalated")
-_DOUBTS = ("unconfirmed", "failing", "open-rollback-vote")
+_DOUBTS = ("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
 _ALL_USERS = 10_000
 
 

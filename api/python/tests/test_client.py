@@ -12,11 +12,10 @@ import unittest
 import urllib.error
 import urllib.request
 import uuid
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from decimal import Decimal
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from types import SimpleNamespace
-from uuid import UUID
 
 import althing
 from althing import _files, _values
@@ -149,12 +148,15 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.InvalidInput, self.client.send_labels, self.model, table, to=US["region"])
 
     def test_labels_may_have_the_types_of_a_database(self):
-        labels = {UUID(int=1): Decimal(1), UUID(int=2): Decimal("0.5")}
+        labels = {uuid.UUID(int=1): Decimal(1), uuid.UUID(int=2): Decimal("0.5")}
         self.assertEqual(2, self.client.send_labels(self.model, labels, to=US["region"])["unknown"])
 
     def test_a_label_cannot_name_another_model(self):
         with self.assertRaisesRegex(althing.InvalidInput, "another model"):
             self.client.send_labels("iris", [{"model": "logreg", "requestId": "1", "label": 1}], to=US["region"])
+
+    def test_a_librarys_numbers_are_plain_within_a_parameter(self):
+        self.assertEqual(_values.texts({"weights": {0: (SimpleNamespace(tolist=lambda: 1.5),)}}), {"weights": "{0: (1.5,)}"})
 
     def test_parameters_are_the_same_in_every_run(self):
         texts = _values.texts({"score": within, "words": {"b", "a"}})
@@ -263,6 +265,15 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.Unavailable, "(?s)nothing was changed.*nobody listens"):
             self.client_of(self.nobody(), patience=0.25).create_model(self.model)
         self.assertGreaterEqual(time.monotonic() - start, 0.25)
+
+    def test_a_client_follows_a_replaced_machine(self):
+        file = self.folder / "moving.json"
+        file.write_text(json.dumps({"regions": [{**US, "api": self.nobody()}]}))
+        client = althing.Client(file, token=TOKENS["operator"])
+        file.write_text(json.dumps({"regions": [US], "authorities": str(AUTHORITIES)}))
+        client.create_model(self.model)
+        file.write_text("")
+        self.assertRaises(althing.AlreadyExists, client.create_model, self.model)
 
     def test_a_node_is_not_trusted_without_its_authority(self):
         of_another_node = HOME / ENDPOINTS["regions"][1]["region"] / "tls/node.pem"
