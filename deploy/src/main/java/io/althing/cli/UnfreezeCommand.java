@@ -7,7 +7,9 @@ import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.registry.Actor;
 import io.althing.registry.FreezeId;
+import io.althing.registry.ModelName;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -31,7 +33,7 @@ final class UnfreezeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FREEZE", arity = "0..1", description = "its id; needed if there are several")
     private Optional<FreezeId> freeze = Optional.empty();
 
-    @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only for these, as for an urgent fix; the other models stay frozen")
+    @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only for these, as for an urgent fix; the other models stay frozen, but for segments that are frozen only with these")
     private List<String> models = List.of();
 
     @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log")
@@ -45,16 +47,31 @@ final class UnfreezeCommand implements Callable<Integer> {
         if (id.isEmpty()) {
             return cluster.print(remaining(client), (json, out) -> out.println("no freezes"));
         }
+        List<String> segments = names.isEmpty() || cluster.json() ? List.of() : released(client, id.get(), names);
         ObjectNode body = JsonNodes.object().put("reason", reason);
         names.forEach(body.withArray("models")::add);
         JsonNode left = client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
                 .withKey(UUID.randomUUID().toString())).json();
         String lifted = "freeze " + id.get() + " is lifted"
-                + (names.isEmpty() ? "" : " for " + String.join(", ", names));
+                + (names.isEmpty() ? "" : " for " + String.join(", ", names))
+                + (segments.isEmpty() ? "" : ", and with that for the segments " + String.join(", ", segments));
         return cluster.print(left, (json, out) -> {
             out.println(lifted + (json.path("items").isEmpty() ? "; no freeze remains" : ". These remain:"));
             FreezeCommand.print(json, out);
         });
+    }
+
+    /** The segments that the freeze holds only because it names one of these models. */
+    private static List<String> released(ApiClient client, String id, List<String> models) {
+        List<String> named = remaining(client).path("items").valueStream()
+                .filter(each -> Views.text(each, "id").equals(id))
+                .flatMap(each -> each.path("models").valueStream()).map(JsonNode::asText).toList();
+        var own = new Actor.Limits(named, List.of());
+        return models.stream().filter(model -> named.contains(model) && !model.endsWith("*"))
+                .flatMap(model -> client.need(ApiRequest.get("/v1/models/" + model + "/segments")).json().path("items")
+                        .valueStream())
+                .map(segment -> Views.text(segment, "servedBy")).filter(segment -> !own.include(new ModelName(segment)))
+                .toList();
     }
 
     private static JsonNode remaining(ApiClient client) {

@@ -60,6 +60,17 @@ class FreezeCommandTest {
     }
 
     @Test
+    void segments_that_are_released_with_their_model_are_named() {
+        region.answer("GET /v1/freezes?consistency=linearizable", 200,
+                list("{\"id\": \"" + ID + "\", \"models\": [\"iris\", \"iris.b\"]}"))
+                .answer("GET /v1/models/iris/segments", 200,
+                        list("{\"servedBy\": \"iris.a\"}", "{\"servedBy\": \"iris.b\"}"))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list(FREEZE));
+        assertThat(run("unfreeze", "--models=iris")).isZero();
+        assertThat(told.toString()).contains("for iris, and with that for the segments iris.a. These");
+    }
+
+    @Test
     void an_unknown_model_has_the_detailed_code_of_what_is_not_found() {
         region.answer("POST /v1/freezes", 422, "{\"detail\": \"there is no model 'nope'\", \"field\": \"models\"}");
         assertThat(run("freeze", "--until=3d", "--reason=sale", "--models=nope", "--detailed-exit-codes")).isEqualTo(7);

@@ -120,7 +120,9 @@ final class Freezes {
         }
         return unknown(context.state(), command.models())
                 .or(() -> outside.map(name -> DecisionContext.notNow("not-frozen",
-                        "freeze " + freeze.id() + " is not for " + name + ", but for " + freeze.scope())))
+                        "freeze " + freeze.id() + (among(name, freeze.except()) && context.follows(FeatureLevel.ORIGINS)
+                                ? " is already lifted for " + name
+                                : " is not for " + name + ", but for " + freeze.scope()))))
                 .orElseGet(() -> DecisionContext.accept(new Event.RolloutsUnfrozen(freeze.id(),
                         whole ? List.of() : sorted(command.models()), RolloutSteps.why(context, command.reason()))));
     }
