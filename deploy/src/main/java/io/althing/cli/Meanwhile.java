@@ -78,7 +78,7 @@ final class Meanwhile {
     private static Stream<Setback> setbacks(ApiClient client, FileRollout file, JsonNode rollout, List<JsonNode> all) {
         String id = Views.text(rollout, "id");
         String state = Views.text(rollout, "state");
-        if (RolloutWatch.failed(client, rollout)) {
+        if (RolloutResult.failed(client, rollout)) {
             return Stream.of(new Setback(id, !UNDER_WAY.contains(state), ""));
         }
         return state.equals("succeeded")

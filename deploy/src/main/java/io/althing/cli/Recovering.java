@@ -23,7 +23,7 @@ record Recovering(ApiClient client, FileRollout file, Instant now) {
             }
             String id = Views.text(listed, "id");
             JsonNode whole = client.need(ApiRequest.get("/v1/rollouts/" + id)).json();
-            if (GOING_BACK.contains(state) ? RolloutWatch.ended(whole).isEmpty() : watched(id, whole)) {
+            if (GOING_BACK.contains(state) ? RolloutResult.ended(whole).isEmpty() : watched(id, whole)) {
                 return Optional.of(id);
             }
             // one that ended while it waited for approval has left the watch of the one before alone

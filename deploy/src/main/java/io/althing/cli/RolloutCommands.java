@@ -96,7 +96,9 @@ final class RolloutCommands {
             return watchStarted(cluster, new RolloutId(rollout.path("id").asText()));
         }
         cluster.print(rollout, Views::rolloutHead);
-        return RolloutWatch.failed(operator, rollout) ? ExitCode.REFUSED : ExitCode.OK;
+        return RolloutResult.failed(operator, rollout)
+                ? RolloutResult.failure(cluster, Views.text(rollout, "id"))
+                : ExitCode.OK;
     }
 
     /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */

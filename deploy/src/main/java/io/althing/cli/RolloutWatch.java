@@ -16,7 +16,6 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,14 +23,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.StreamSupport;
+import java.util.function.Supplier;
 
 /** Shows one rollout's events until it has ended. */
 final class RolloutWatch {
     private static final int FULL = 10_000;
     private static final int TENTH = FULL / 10;
-    private static final Set<String> BAD = Set.of("succeeded-partly", "aborted", "recovered", "escalated");
-
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
     private static final int EMPTY_STREAMS_AT_ONCE = 3;
     /** In units of the time between two reads: two minutes, enough for a restart. */
@@ -72,19 +69,21 @@ final class RolloutWatch {
      * @param untilMonitored whether to stay while regions monitor the version
      */
     int run(boolean untilMonitored) {
-        ApiClient all = cluster.reader();
+        Supplier<ApiClient> all = cluster.following(cluster.reader());
         while (true) {
             pauseIfStreamsBringNothing();
-            ApiClient client = all.first(answering).connectedFirst();
+            ApiClient client = all.get().first(answering).connectedFirst();
             try (EventStream events = events(client)) {
                 ApiResponse now = read(client);
                 lostAt = OptionalLong.empty();
-                List<String> behind = behind(client, now.json());
+                List<String> behind = RolloutResult.behind(client, now.json());
                 String state = Views.text(now.json().path("rollout"), "state");
                 boolean monitoring = state.equals("monitoring");
-                Optional<Integer> ended = ended(now.json())
+                Optional<Integer> ended = RolloutResult.ended(now.json())
                         .filter(code -> behind.isEmpty() && !(monitoring && untilMonitored));
-                List<String> unconfirmed = ended.isEmpty() && behind.isEmpty() ? unconfirmed(now.json()) : behind;
+                List<String> unconfirmed = ended.isEmpty() && behind.isEmpty()
+                        ? RolloutResult.unconfirmed(now.json())
+                        : behind;
                 votes.addAll(now.json().path("rollout").findValuesAsText("rollbackVote"));
                 if (ended.isPresent() && lastSeen.isPresent()) {
                     catchUp(events, state);
@@ -102,7 +101,9 @@ final class RolloutWatch {
                         cluster.progress("the monitoring goes on; to wait for its end: althing rollout watch " + rollout
                                 + " --until-monitored");
                     }
-                    return ended.get() == ExitCode.OK ? stillServed(client, now.json()) : failed();
+                    return ended.get() == ExitCode.OK
+                            ? stillServed(client, now.json())
+                            : RolloutResult.failure(cluster, rollout);
                 }
                 requireReader();
                 unconfirmed.forEach(region -> requirePresent(client, region));
@@ -130,14 +131,6 @@ final class RolloutWatch {
         } else {
             cluster.print(now, (json, out) -> Views.rollout(json, served, out));
         }
-    }
-
-    /** People have read the reason by now, and programs expect an error with each such code. */
-    private int failed() {
-        if (cluster.json()) {
-            throw new UserError(ExitCode.REFUSED, "the rollout has failed: althing rollout postmortem " + rollout);
-        }
-        return ExitCode.REFUSED;
     }
 
     private void requireReader() {
@@ -232,19 +225,6 @@ final class RolloutWatch {
         }
     }
 
-    /** The regions that have yet to confirm the version of a rollout that has succeeded: the next one ends a monitoring without them. */
-    private static List<String> behind(ApiClient client, JsonNode whole) {
-        if (!Views.text(whole.path("rollout"), "state").equals("succeeded")) {
-            return List.of();
-        }
-        String version = Views.text(whole.path("rollout"), "version");
-        List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).toList();
-        return RolloutShares.targets(client, whole).stream()
-                .filter(target -> Views.text(target, "stable").equals(version) && !target.path("confirmed").asBoolean()
-                        && !Views.text(target.path("actual"), "stable").equals(version))
-                .map(target -> Views.text(target, "region")).filter(regions::contains).toList();
-    }
-
     /** A rollout's record does not tell what was stopped, rolled back or rolled out after it. */
     private int stillServed(ApiClient client, JsonNode whole) {
         String model = Views.text(whole.path("rollout"), "model");
@@ -257,19 +237,6 @@ final class RolloutWatch {
                     + "` shows why");
         }
         return ExitCode.OK;
-    }
-
-    /** Whether the rollout has gone wrong for good. While regions monitor, only its parts tell that another has gone back. */
-    static boolean failed(ApiClient client, JsonNode rollout) {
-        String state = Views.text(rollout, "state");
-        if (state.equals("monitoring")) {
-            return rolledBackSomewhere(client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id"))).json());
-        }
-        return BAD.contains(state) || state.equals("rolling-back") || state.equals("rolled-back");
-    }
-
-    private static boolean rolledBackSomewhere(JsonNode whole) {
-        return whole.path("parts").valueStream().anyMatch(part -> Views.text(part, "phase").equals("rolled-back"));
     }
 
     /** Prints the events that have led to the state. The outcome is known, so a stream that fails or hangs is given up. */
@@ -291,7 +258,7 @@ final class RolloutWatch {
     /**
      * Prints events until the rollout moves to another state.
      *
-     * @param confirming whether any event of a region ends this, too: a confirmation names no rollout
+     * @param confirming whether any event of the rollout or of a region ends this, too: a confirmation names no rollout
      * @return false if the stream has ended
      */
     private boolean follow(EventStream events, boolean confirming) throws IOException {
@@ -305,7 +272,7 @@ final class RolloutWatch {
                 if (event.type().equals("rollout-moved")) {
                     shownState = Views.text(event.data(), "state");
                 }
-                if (event.data().has("state") || cluster.outputClosed()) {
+                if (confirming || event.data().has("state") || cluster.outputClosed()) {
                     return true;
                 }
             }
@@ -360,30 +327,5 @@ final class RolloutWatch {
         }).toList();
         String line = "    " + String.join("   ", lanes);
         return line.length() <= room ? line : "    " + String.join("\n    ", lanes);
-    }
-
-    /** The monitoring begins without the confirmation of regions that do not monitor. One that has seen the version fail must confirm that it answers. */
-    private static List<String> unconfirmed(JsonNode whole) {
-        return Views.text(whole.path("rollout"), "state").equals("monitoring")
-                ? whole.path("waits").properties().stream()
-                        .filter(wait -> Set.of("unconfirmed", "failing", "open-rollback-vote")
-                                .contains(Views.text(wait.getValue(), "rule")))
-                        .map(Map.Entry::getKey).toList()
-                : List.of();
-    }
-
-    /** A rollout that was rolled back has ended once no region watches any more whether its users recover. */
-    static Optional<Integer> ended(JsonNode whole) {
-        String state = whole.path("rollout").path("state").asText();
-        boolean watching = StreamSupport.stream(whole.path("parts").spliterator(), false)
-                .anyMatch(part -> part.path("recovery").asText().equals("watching"));
-        if (state.equals("succeeded") || state.equals("monitoring")) {
-            return rolledBackSomewhere(whole)
-                    ? Optional.of(ExitCode.REFUSED)
-                    : Optional.of(ExitCode.OK).filter(done -> unconfirmed(whole).isEmpty());
-        }
-        return BAD.contains(state) || (state.equals("rolled-back") && !watching)
-                ? Optional.of(ExitCode.REFUSED)
-                : Optional.empty();
     }
 }

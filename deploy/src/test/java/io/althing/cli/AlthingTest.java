@@ -160,9 +160,9 @@ class AlthingTest extends AlthingSetUp {
     void a_watched_rollout_has_gone_well_only_if_every_region_serves_the_version() throws IOException {
         String whole = "{\"rollout\": {\"state\": \"monitoring\"}, \"parts\": [{\"phase\": \"promoted\"},"
                 + " {\"phase\": \"%s\"}]}";
-        assertThat(RolloutWatch.ended(new ObjectMapper().readTree(whole.formatted("monitoring"))))
+        assertThat(RolloutResult.ended(new ObjectMapper().readTree(whole.formatted("monitoring"))))
                 .contains(ExitCode.OK);
-        assertThat(RolloutWatch.ended(new ObjectMapper().readTree(whole.formatted("rolled-back"))))
+        assertThat(RolloutResult.ended(new ObjectMapper().readTree(whole.formatted("rolled-back"))))
                 .contains(ExitCode.REFUSED);
     }
 

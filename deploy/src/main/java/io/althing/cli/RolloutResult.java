@@ -1,0 +1,79 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.cli.options.ClusterOptions;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
+import io.althing.client.UserError;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.StreamSupport;
+
+/** Whether a rollout has ended for whoever waits for it, and how. */
+final class RolloutResult {
+    private static final Set<String> BAD = Set.of("succeeded-partly", "aborted", "recovered", "escalated");
+
+    private RolloutResult() {}
+
+    /** The regions that have yet to confirm the version of a rollout that has succeeded: the next one ends a monitoring without them. */
+    static List<String> behind(ApiClient client, JsonNode whole) {
+        if (!Views.text(whole.path("rollout"), "state").equals("succeeded")) {
+            return List.of();
+        }
+        String version = Views.text(whole.path("rollout"), "version");
+        List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).toList();
+        return RolloutShares.targets(client, whole).stream()
+                .filter(target -> Views.text(target, "stable").equals(version) && !target.path("confirmed").asBoolean()
+                        && !Views.text(target.path("actual"), "stable").equals(version))
+                .map(target -> Views.text(target, "region")).filter(regions::contains).toList();
+    }
+
+    /** Whether the rollout has gone wrong for good. While regions monitor, only its parts tell that another has gone back. */
+    static boolean failed(ApiClient client, JsonNode rollout) {
+        String state = Views.text(rollout, "state");
+        if (state.equals("monitoring")) {
+            return rolledBackSomewhere(client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id"))).json());
+        }
+        return BAD.contains(state) || state.equals("rolling-back") || state.equals("rolled-back");
+    }
+
+    private static boolean rolledBackSomewhere(JsonNode whole) {
+        return whole.path("parts").valueStream().anyMatch(part -> Views.text(part, "phase").equals("rolled-back"));
+    }
+
+    /** The monitoring begins without the confirmation of regions that do not monitor. One that has seen the version fail must confirm that it answers. */
+    static List<String> unconfirmed(JsonNode whole) {
+        return Views.text(whole.path("rollout"), "state").equals("monitoring")
+                ? whole.path("waits").properties().stream()
+                        .filter(wait -> Set.of("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
+                                .contains(Views.text(wait.getValue(), "rule")))
+                        .map(Map.Entry::getKey).toList()
+                : List.of();
+    }
+
+    /** A rollout that was rolled back has ended once no region watches any more whether its users recover. */
+    static Optional<Integer> ended(JsonNode whole) {
+        String state = whole.path("rollout").path("state").asText();
+        boolean watching = StreamSupport.stream(whole.path("parts").spliterator(), false)
+                .anyMatch(part -> part.path("recovery").asText().equals("watching"));
+        if (state.equals("succeeded") || state.equals("monitoring")) {
+            return rolledBackSomewhere(whole)
+                    ? Optional.of(ExitCode.REFUSED)
+                    : Optional.of(ExitCode.OK).filter(done -> unconfirmed(whole).isEmpty());
+        }
+        return BAD.contains(state) || (state.equals("rolled-back") && !watching)
+                ? Optional.of(ExitCode.REFUSED)
+                : Optional.empty();
+    }
+
+    /** People have read the reason by now, and programs expect an error with each such code. */
+    static int failure(ClusterOptions cluster, String rollout) {
+        if (cluster.json()) {
+            throw new UserError(ExitCode.REFUSED, "the rollout has failed: althing rollout postmortem " + rollout);
+        }
+        return ExitCode.REFUSED;
+    }
+}
