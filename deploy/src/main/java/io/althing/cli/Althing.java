@@ -14,6 +14,7 @@ import io.althing.node.ProcessExit;
 import io.althing.node.StartupChecks;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,7 +98,8 @@ public final class Althing {
     static CommandLine commandLine(Iterable<CommandGroup> more, String... args) {
         CommandLine top = new CommandLine(new Althing());
         Predicate<String> needed = needed(more, args);
-        OWN.stream().filter(command -> needed.test(name(command))).forEach(top::addSubcommand);
+        OWN.stream().filter(command -> needed.test(name(command)))
+                .forEach(command -> top.addSubcommand(group(command, args)));
         for (CommandGroup group : more) {
             if (needed.test(name(group.getClass()))) {
                 top.addSubcommand(group);
@@ -118,6 +120,23 @@ public final class Althing {
         top.setExecutionStrategy(Althing::run);
         top.setExitCodeExceptionMapper(e -> e instanceof UserError error ? error.exitCode() : ExitCode.REFUSED);
         return top;
+    }
+
+    /** Large groups leave it to this to add their methods, of which a command line mostly needs one. */
+    private static CommandLine group(Class<?> type, String... args) {
+        var group = new CommandLine(type);
+        String wanted = args.length > 1 && args[0].equals(name(type)) ? args[1] : "";
+        if (!type.getAnnotation(Command.class).addMethodSubcommands() && !group.getSubcommands().containsKey(wanted)) {
+            List<Method> all = CommandLine.getCommandMethods(type, null);
+            all.stream().filter(method -> name(method).equals(wanted)).findFirst().map(List::of).orElse(all)
+                    .forEach(group::addSubcommand);
+        }
+        return group;
+    }
+
+    private static String name(Method command) {
+        String given = command.getAnnotation(Command.class).name();
+        return given.equals(CommandLine.Model.CommandSpec.DEFAULT_COMMAND_NAME) ? command.getName() : given;
     }
 
     /** A command whose answer was lost has not succeeded. For nodes and agents the output is only the log. */

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "artifact", mixinStandardHelpOptions = true, description = "Store, list, fetch and delete files, and see what they take in each region.")
+@Command(name = "artifact", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Store, list, fetch and delete files, and see what they take in each region.")
 final class ArtifactCommands {
     @Command(description = "List a version's files, or the stored files.")
     int list(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL", arity = "0..1") Optional<ModelName> model,

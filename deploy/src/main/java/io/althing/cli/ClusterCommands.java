@@ -28,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "cluster", mixinStandardHelpOptions = true, description = "Form a cluster and change its members.", subcommands = {
+@Command(name = "cluster", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Form a cluster and change its members.", subcommands = {
         ClusterInitCommand.class, ClusterAddCommand.class, ClusterReplaceCommand.class, ClusterTrustCommand.class})
 final class ClusterCommands {
     private static final int NOT_THE_COSIGNER = 421;

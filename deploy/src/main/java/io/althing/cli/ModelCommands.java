@@ -25,7 +25,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "model", mixinStandardHelpOptions = true, description = "Create, find, change and delete models.")
+@Command(name = "model", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Create, find, change and delete models.")
 final class ModelCommands {
     @Command(description = "Create a model.")
     int create(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "policy", mixinStandardHelpOptions = true, description = "Check, propose and show policy files.")
+@Command(name = "policy", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Check, propose and show policy files.")
 final class PolicyCommands {
     private static final int MOST_USERS = 1_000_000;
     private static final String NONE_ACTIVE = "no policies are active yet, and every region must accept the first ones."

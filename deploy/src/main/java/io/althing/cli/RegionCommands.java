@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "region", mixinStandardHelpOptions = true, description = "Show regions; add, hold, release and remove them.", subcommands = {
+@Command(name = "region", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Show regions; add, hold, release and remove them.", subcommands = {
         RegionAddCommand.class, RegionDrainCommand.class, RegionRemoveCommand.class})
 final class RegionCommands {
     @Command(description = "List the regions and what each serves.")

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rollout", mixinStandardHelpOptions = true, description = "Request, watch and steer rollouts.")
+@Command(name = "rollout", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Request, watch and steer rollouts.")
 final class RolloutCommands {
     private static final int MOST_DAYS = 3650;
     private static final String REVISION = "only if the rollout is still at this revision, which `rollout show` prints";

@@ -45,7 +45,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "version", mixinStandardHelpOptions = true, description = "Register, find, change and delete versions of models.")
+@Command(name = "version", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Register, find, change and delete versions of models.")
 final class VersionCommands {
     private static final String ONNX = "onnx";
     private static final List<String> JSON_FILES = List.of(ReferenceBlob.NAME, Examples.NAME);
