@@ -34,6 +34,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,7 @@ class ArtifactSourcesTest {
     /** A silent source ends no TLS handshake; without TLS it takes the connection and gives no answer. */
     @ParameterizedTest
     @CsvSource({"https, PT2S, PT1M", "http, PT1M, PT2S"})
+    @Tag("long")
     void a_silent_source_is_waited_for_once_and_then_only_for_files_that_the_others_lack(String scheme,
             Duration connecting, Duration timeout, @TempDir Path data) throws Exception {
         Map<String, byte[]> files = Stream.of(new byte[]{1}, new byte[]{2}, new byte[]{3})

@@ -56,7 +56,13 @@ final class Chromium implements AutoCloseable {
     Chromium(Path program, Path profile) throws Exception {
         process = new ProcessBuilder(program.toString(), "--headless=new", "--no-sandbox", "--disable-gpu",
                 "--disable-dev-shm-usage", "--hide-scrollbars", "--no-first-run", "--remote-debugging-port=0",
-                "--user-data-dir=" + profile, "about:blank").redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+                // what no page needs costs two fifths of the browser's processor time
+                "--disable-extensions", "--disable-component-extensions-with-background-pages",
+                "--disable-background-networking", "--disable-component-update",
+                "--disable-sync", "--disable-site-isolation-trials", "--no-startup-window",
+                "--disable-features=SpareRendererForSitePerProcess,BackForwardCache,RenderDocument,PreloadTopChromeWebUI,"
+                        + "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,Translate,OptimizationHints",
+                "--user-data-dir=" + profile).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
         socket = http.newWebSocketBuilder().buildAsync(URI.create(address()), new Answers()).get(30, TimeUnit.SECONDS);
         String target = ask("Target.createTarget", Map.of("url", "about:blank"), "").path("targetId").asText();
         session = ask("Target.attachToTarget", Map.of("targetId", target, "flatten", true), "").path("sessionId")

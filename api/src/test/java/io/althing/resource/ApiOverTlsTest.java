@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class ApiOverTlsTest {
 
     @ParameterizedTest
     @EnumSource(HttpClient.Version.class)
+    @Tag("long")
     void an_event_stream_outlives_the_time_that_an_idle_connection_has(HttpClient.Version version, @TempDir Path data)
             throws Exception {
         var own = new TlsFiles(data.resolve("node.pem"), data.resolve("node.key"), data.resolve("authorities.pem"));

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,7 @@ class WhoActsTest {
     }
 
     @Test
+    @Tag("long")
     void what_is_typed_outweighs_the_variable() throws Exception {
         assertThat(listModels()).isEqualTo(ExitCode.OK);
         assertThat(shown()).isEqualTo("Bearer operator-secret");

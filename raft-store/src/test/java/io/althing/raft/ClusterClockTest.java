@@ -124,6 +124,7 @@ class ClusterClockTest {
     }
 
     @Test
+    @Tag("long")
     void a_silent_learner_does_not_keep_a_quorum_from_comparing_clocks(@TempDir Path dir) {
         try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
             Member learner = RaftTestCluster.member("n4");

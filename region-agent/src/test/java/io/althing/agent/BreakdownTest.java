@@ -339,6 +339,7 @@ class BreakdownTest extends UsersStory {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void a_monitoring_waits_without_a_question_while_the_version_restarts(boolean atStandby) throws IOException {
         policy("blueGreen: {keep: 10s}", BRISK + ", onInconclusive: rollback",
                 "{name: error_rate, kind: rate, bad: increase}");

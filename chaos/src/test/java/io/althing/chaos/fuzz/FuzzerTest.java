@@ -32,6 +32,7 @@ class FuzzerTest {
     }
 
     @Test
+    @Tag("long")
     void a_segment_follows_its_model() throws Exception {
         var fuzzer = new Fuzzer(seed, FuzzRun::ofSegments);
         fuzzer.run(COMMANDS / 3, 2);

@@ -42,6 +42,7 @@ class MutantsTest {
     }
 
     @Test
+    @Tag("long")
     void every_bug_still_finds_the_code_that_it_changes() {
         assertThat(Mutants.all().stream()
                 .filter(bug -> Arrays.equals(code(bug, bug.plant()), code(bug, UnaryOperator.identity())))

@@ -25,6 +25,7 @@ class UserLifeTest {
     }
 
     @Test
+    @Tag("long")
     void a_weight_that_changes_during_an_outage_of_both_versions_does_not_eject_the_canary() {
         UserLife.Outcome life = UserLife.of(921_000_063, new Library());
 
