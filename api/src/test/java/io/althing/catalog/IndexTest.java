@@ -218,6 +218,13 @@ class IndexTest {
     }
 
     @Test
+    void a_models_rollouts_are_the_same_as_without_the_index() {
+        assertThat(Index.rollouts(new Reading(true), DIGITS)).hasSize(1)
+                .containsExactlyElementsOf(Index.rollouts(new Reading(false), DIGITS).toList());
+        assertThat(Index.rollouts(state, new ModelName("digit"))).isEmpty();
+    }
+
+    @Test
     void retention_reads_only_the_versions_that_it_keeps() {
         List<ModelVersion> all = state.all(Table.VERSIONS, "digits/");
         var rule = Optional.of(new RegionPolicy.Retention(4, 0));

@@ -15,14 +15,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds models and versions without reading all. {@link Table#INDEX} follows from other rows, and the store keeps it from
+ * Finds models, versions and rollouts without reading all. {@link Table#INDEX} follows from other rows, and the store keeps it from
  * {@link FeatureLevel#LINEAGE} on. No result may depend on whether it is {@link #complete}. Replicas compare its bytes, so other keys need a new level.
  */
 public final class Index {
     public static final Part CATALOG = new Part(Table.ONLY, FeatureLevel.LINEAGE,
             List.of(Table.VERSIONS, Table.VERSION_DETAILS, Table.MODELS, Table.TAGS), Index::places);
-    public static final Part ORIGINS = new Part("origins", FeatureLevel.ORIGINS, List.of(Table.VERSIONS),
-            row -> origins((ModelVersion) row));
+    public static final Part ORIGINS = new Part("origins", FeatureLevel.ORIGINS,
+            List.of(Table.ROLLOUTS, Table.VERSIONS),
+            row -> row instanceof Rollout rollout ? List.of(rolloutOf(rollout.model())) : origins((ModelVersion) row));
     public static final List<Part> PARTS = List.of(CATALOG, ORIGINS);
 
     /** Git's shortest abbreviation; commits that begin alike share a list. */
@@ -160,6 +161,18 @@ public final class Index {
     /** The keys of the versions under a prefix whose parent has this name. */
     public static Stream<String> children(RegistryState state, VersionId parent, String prefix) {
         return TableScan.of(state, Table.INDEX, childOf(parent) + prefix).map(Entry::key);
+    }
+
+    /** The rollouts under a model's name, in key order. It may miss one of the log entry that is being decided. */
+    public static Stream<Rollout> rollouts(RegistryState state, ModelName model) {
+        return ORIGINS.complete(state)
+                ? TableScan.of(state, Table.INDEX, rolloutOf(model))
+                        .flatMap(entry -> state.get(Table.ROLLOUTS, entry.key()).stream())
+                : TableScan.of(state, Table.ROLLOUTS, "").filter(rollout -> rollout.model().equals(model));
+    }
+
+    private static String rolloutOf(ModelName model) {
+        return "rollout/" + model + "/";
     }
 
     private static String childOf(VersionId parent) {

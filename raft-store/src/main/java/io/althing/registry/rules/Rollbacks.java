@@ -5,6 +5,7 @@ import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.Index;
 import io.althing.registry.ModelName;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
@@ -332,9 +333,9 @@ final class Rollbacks {
     /** The model's newest rollout whose version users got; without one the latest, which is still to bring it. */
     static Optional<Rollout> newest(RegistryState state, ModelName model) {
         Optional<Rollout> latest = latest(state, model);
-        return latest.filter(r -> reachedUsers(state, r)).or(() -> state.all(Table.ROLLOUTS, "").stream()
-                .filter(r -> r.model().equals(model) && reachedUsers(state, r))
-                .max(Comparator.comparing(Rollout::requestedAt).thenComparing(r -> r.id().value()))).or(() -> latest);
+        return latest.filter(r -> reachedUsers(state, r)).or(() -> Index.rollouts(state, model)
+                .sorted(Comparator.comparing(Rollout::requestedAt).thenComparing(r -> r.id().value()).reversed())
+                .filter(r -> reachedUsers(state, r)).findFirst()).or(() -> latest);
     }
 
     /** Whether a region was to answer users with the version, and did not find it invalid before that. Copies of requests reach nobody. */

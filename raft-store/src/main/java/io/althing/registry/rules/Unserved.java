@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Index;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
@@ -9,7 +10,6 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.TableScan;
 import io.althing.registry.VersionId;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,8 +58,7 @@ final class Unserved {
                 && (EmergencyRollback.runs(r) || RollbackVoteDecisions.isOpen(state, r))).isPresent()) {
             return Stream.empty();
         }
-        return TableScan.of(state, Table.ROLLOUTS, "")
-                .filter(r -> r.model().equals(model) && r.version().equals(version))
+        return Index.rollouts(state, model).filter(r -> r.version().equals(version))
                 .flatMap(r -> Rollbacks.parts(state, r).stream()).filter(part -> part.step() >= 0)
                 .map(RegionRollout::region);
     }
