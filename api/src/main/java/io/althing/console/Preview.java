@@ -35,11 +35,13 @@ record Preview(RegistryState state, Actor reader) {
                         : "";
     }
 
-    /** @param version empty for the one that the registry chooses; its refusals pass with time, and are not told */
+    /** @param version empty for the one that the registry chooses */
     String rollback(ModelName model, Optional<VersionId> version, List<Region> regions) {
         return switch (outcome(new Command.RollbackModel(model, version, Optional.empty(), regions, REASON))) {
-            case Outcome.Rejected refused ->
-                version.isPresent() ? " As of now, this would be refused: " + refused.rejection().detail() : "";
+            case Outcome.Rejected refused -> " As of now, this would be refused: " + (version.isPresent()
+                    ? refused.rejection().detail()
+                    : refused.rejection().detail().replaceFirst("\\. .*", "")
+                            + ". To name a version, press \"Roll back\" beside it.");
             case Outcome.Accepted accepted -> {
                 var back = events(accepted, Event.ModelRolledBack.class).filter(event -> event.model().equals(model))
                         .findFirst();

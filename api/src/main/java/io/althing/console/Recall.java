@@ -4,7 +4,6 @@ import io.althing.registry.Actor;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
-import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
@@ -58,11 +57,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         Map<Optional<VersionId>, String> effects = new HashMap<>();
         served.forEach(
                 version -> effects.put(Optional.of(version), preview.rollback(model, Optional.of(version), present)));
-        // otherwise the registry may read all rollouts to choose a version, which is too slow for a page
-        if (state.get(Table.LATEST_ROLLOUTS, model.value()).stream()
-                .flatMap(latest -> state.all(Table.REGION_ROLLOUTS, latest.rollout() + "/").stream())
-                .anyMatch(RegionRollout::full)
-                || targets.stream().flatMap(target -> target.canary().stream()).anyMatch(canary -> canary.live() > 0)) {
+        if (!served.isEmpty()) {
             effects.put(Optional.empty(), preview.rollback(model, Optional.empty(), present));
         }
         List<VersionId> bases = targets.stream().flatMap(target -> target.stable().stream())

@@ -11,10 +11,12 @@ import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Rollout.State;
 import io.althing.registry.Table;
+import io.althing.registry.Vote;
 import io.althing.search.AuditSearch;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -144,12 +147,28 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     private boolean fits(RegistryState state, Rollout rollout) {
         return search.finds("q", rollout.model().value(), rollout.version().value(), rollout.id().value(),
-                rollout.requestedBy(), String.join(" ", rollout.requesters()), rollout.reason(), rollout.why())
+                rollout.requestedBy(), String.join(" ", rollout.requesters()), rollout.reason(), rollout.why(),
+                causes(state, rollout))
                 && search.get("region").stream()
                         .allMatch(region -> rollout.scope().stream().map(Region::value).anyMatch(region::equals))
                 && search.get("state").stream().allMatch(words -> Stream.of(Standing.values())
                         .anyMatch(each -> Words.of(each).equals(words) && each.states.contains(rollout.state())))
                 && fitsModel(state, rollout);
+    }
+
+    /** Why regions left the rollout; read only where a search can find something in it. */
+    private String causes(RegistryState state, Rollout rollout) {
+        return search.get("q").isEmpty() || rollout.state() == Rollout.State.SUCCEEDED
+                || rollout.state() == Rollout.State.ABORTED
+                        ? ""
+                        : Stream.concat(
+                                state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                                        .filter(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK)
+                                        .map(RegionRollout::why),
+                                rollout.rollbackVote().stream()
+                                        .flatMap(vote -> state.all(Table.VOTES, vote + "/").stream())
+                                        .filter(vote -> vote.choice() == Vote.Choice.ROLLBACK).map(Vote::basis))
+                                .collect(Collectors.joining(" "));
     }
 
     private boolean fitsModel(RegistryState state, Rollout rollout) {

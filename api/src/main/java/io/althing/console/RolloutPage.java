@@ -155,7 +155,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
 
     /** The revision on the page, for what a person decides by what it shows; empty for what stops the rollout whatever it does by now. */
     public String seen(Action action) {
-        return action.path().endsWith("/abort") || action.path().endsWith("/pause")
+        return action.path().endsWith("/abort") || action.path().endsWith("/pause") || action.name().equals("Reject")
                 ? ""
                 : Long.toString(journey.rollout().revision());
     }

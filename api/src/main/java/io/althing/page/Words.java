@@ -9,6 +9,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
+import io.althing.registry.TagText;
 import io.althing.registry.VersionId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -41,9 +42,11 @@ public final class Words {
 
     /** A share of trials; a dash without any. */
     public static String rate(long part, long all) {
+        // a few failures in a million must not look like none
+        int digits = part > 0 && 10_000.0 * part < all ? (int) Math.ceil(Math.log10((double) all / part)) - 1 : 2;
         return all == 0
                 ? "–"
-                : BigDecimal.valueOf(100.0 * part / all).setScale(2, RoundingMode.HALF_UP).toPlainString() + " %";
+                : BigDecimal.valueOf(100.0 * part / all).setScale(digits, RoundingMode.HALF_UP).toPlainString() + " %";
     }
 
     /** A time, to the second, in UTC. */
@@ -68,6 +71,13 @@ public final class Words {
 
     private static String because(String why) {
         return why.isEmpty() ? "" : ": " + why;
+    }
+
+    private static String tags(String verb, List<String> keys) {
+        return keys.isEmpty()
+                ? ""
+                : " " + verb + keys.stream().limit(10).collect(Collectors.joining(", "))
+                        + (keys.size() > 10 ? ", …" : "");
     }
 
     private static String version(Optional<VersionId> version) {
@@ -200,11 +210,11 @@ public final class Words {
             case Event.FeatureLevelRaised e -> Optional.empty();
             case Event.TimePassed e -> Optional.empty();
             case Event.DeliveryNoted e -> Optional.empty();
-            case Event.TagDeleted e -> Optional.empty();
+            case Event.TagDeleted e -> Optional.of(e.model() + ": tag " + e.key() + " removed");
             case Event.ArtifactsVerified e -> Optional.of(e.region() + " has " + e.model() + " " + e.version());
             case Event.ArtifactsForgotten e ->
                 Optional.of(e.region() + " no longer holds the files of " + e.model() + " " + e.version());
-            case Event.AliasDeleted e -> Optional.empty();
+            case Event.AliasDeleted e -> Optional.of(e.model() + ": alias " + e.alias() + " deleted");
             case Event.SegmentCreated e -> Optional.of("segment " + e.name() + " of " + e.model() + " created for "
                     + e.attribute() + "=" + String.join(",", e.values()));
             case Event.SegmentDeleted e -> Optional.of("segment " + e.name() + " of " + e.model() + " deleted");
@@ -215,7 +225,10 @@ public final class Words {
             case Event.ModelDeleted e -> Optional.of("model " + e.model() + " deleted" + because(e.reason()));
             case Event.OriginRecorded e -> Optional.empty();
             case Event.VersionDescribed e -> Optional.of(e.model() + " " + e.version() + " has a new description");
-            case Event.VersionTagged e -> Optional.of(e.model() + " " + e.version() + " has new tags");
+            case Event.VersionTagged e -> Optional.of(e.model() + " " + e.version()
+                    + tags("has the new tags ", e.tags().stream().map(TagText.Recorded::key).toList())
+                    + (e.tags().isEmpty() || e.deleted().isEmpty() ? "" : " and")
+                    + tags("has lost the tags ", e.deleted()));
             case Event.StageDeclared e -> Optional.of(e.model() + " " + e.version() + " has the declared stage "
                     + e.stage().name().toLowerCase(Locale.ROOT));
             case Event.VersionRenamed e -> Optional.of(e.model() + " " + e.version() + " renamed to " + e.to());

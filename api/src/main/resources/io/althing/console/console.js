@@ -216,11 +216,23 @@ async function unseenStop(button, body) {
   return stopped?.length !== 0 && !shown.includes(news) ? news : undefined;
 }
 
+// The data of a button on the page as the node makes it now; undefined without an answer in time.
+async function buttonNow(selector, patience) {
+  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(patience)}).then(answer => answer.text()).catch(() => '');
+  return new DOMParser().parseFromString(page, 'text/html').querySelector(selector)?.dataset;
+}
+
+// The rollout before may have begun its monitoring or its watch since the page was made.
+async function unseenEnd({dataset: {post}}, body) {
+  if (post !== '/v1/rollouts' && JSON.parse(body).meaning !== 'approve') return undefined;
+  const ends = (await buttonNow(`[data-post="${post}"]`, PATIENCE))?.ends?.trim();
+  return ends && !dialog.querySelector('#ask-what').textContent.includes(ends) ? ends : undefined;
+}
+
 // An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing.
 async function unseenLoss(button) {
   if (!button.dataset.post.endsWith('/abort')) return undefined;
-  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(2000)}).then(answer => answer.text()).catch(() => '');
-  const now = new DOMParser().parseFromString(page, 'text/html').querySelector('[data-post$="/abort"]')?.dataset.what ?? '';
+  const now = (await buttonNow('[data-post$="/abort"]', 2000))?.what ?? '';
   const shown = dialog.querySelector('#ask-what').textContent;
   return now.match(/\S+ will serve no version of \S+/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
 }
@@ -250,9 +262,9 @@ async function send() {
   ok.disabled = true;
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = (await Promise.all([unseenQuarantine, unseenStop, unseenLoss, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
+  const news = (await Promise.all([unseenQuarantine, unseenStop, unseenEnd, unseenLoss, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
-  if ((starts || post.endsWith('/lift-quarantine')) && (!dialog.open || sent !== request)) return;
+  if ((starts || /\/(lift-quarantine|approve)$/.test(post)) && (!dialog.open || sent !== request)) return;
   if (news) {
     if (sent !== request) {
       alert(`The abort was not sent, and the rollout goes on. ${news}`);

@@ -66,7 +66,9 @@ function onSubmit(act) {
       fault.textContent = (unsettled.open && !message.includes(DOUBT) ? `Your earlier try ${DOUBT}, or may still do so. This one failed: ` : '') + message;
     });
     removeEventListener('beforeunload', stay);
-    button.disabled = false;
+    // the next page may load slowly, and Back may restore this one
+    button.disabled = Boolean(next);
+    addEventListener('pageshow', () => { button.disabled = false; }, {once: true});
     if (next) location.href = next; else fault.scrollIntoView({block: 'nearest'});
   });
 }
@@ -110,6 +112,7 @@ function pairs(name) {
     const [, key, value] = line.match(name === 'metrics' ? /^([^=].*?)\s*=\s*([^=]*)$/ : /^([^=]+?)\s*=\s*(.*)$/) ?? [];
     if (!key) throw new Error(`The line "${line}" of the ${name} is not NAME=VALUE`);
     if (/^[^=]+=[^=([{"']*,\s*[\w.-]+\s*=/.test(line)) throw new Error(`The line "${line}" has several ${name}; write each on its own line`);
+    if (name === 'metrics' && /^-?\d+,\d+$/.test(value)) throw new Error(`Searches cannot compare ${value}; write ${key} without a comma, with a decimal point if it needs one`);
     if (found.has(key)) throw new Error(`The ${name} name ${key} twice`);
     found.set(key, value);
   }
@@ -372,6 +375,7 @@ function editPolicy() {
       draft.base = said.proposed;
       if (asked === text.value) sessionStorage.removeItem(key);
     }
+    if (said.proposed && said.proposed === draft.downloaded) draft.base = said.proposed;
     if ((said.proposed ?? '') !== draft.base) said.warnings.unshift(`${CHANGED}, and your text may lack its changes. "Discard my changes" shows that file.`);
     if (asked === text.value) showCheck(said, text);
     return said;
@@ -395,12 +399,13 @@ function editPolicy() {
   form.querySelector('#download').addEventListener('click', async event => {
     if (event.detail > 1) return;
     // the text must be savable without a node, too
-    const {proposed = '', why} = await Promise.race([check(), new Promise((_, late) => setTimeout(late, 3000))]).catch(error => ({proposed: null, why: error?.message.split('. ')[0]}));
+    const {proposed = '', typed, why} = await Promise.race([check(), new Promise((_, late) => setTimeout(late, 3000))]).catch(error => ({proposed: null, why: error?.message.split('. ')[0]}));
     const unseen = proposed !== draft.base && proposed !== warned;
     warned = proposed;
     const news = proposed === null ? `${why ?? 'This node does not answer'}, so another file may have been proposed unnoticed` : CHANGED;
     fault.textContent = unseen ? `${news}, and your text may undo it. To download yours all the same, press the button once more` : '';
     if (unseen) return;
+    draft.downloaded = typed;
     Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();
   });
   onSubmit(async () => {

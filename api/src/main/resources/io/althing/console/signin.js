@@ -20,3 +20,13 @@ form.addEventListener('submit', event => { event.preventDefault(); signIn(docume
 const byAddress = () => location.hash.length > 1 && !place() && signIn(location.hash.slice(1));
 window.addEventListener('hashchange', byAddress);
 byAddress();
+
+// Somebody may have signed in by now, in another tab.
+async function goOnIfSignedIn() {
+  if (document.hidden || !location.search || (location.hash.length > 1 && !place())) return;
+  const answer = await fetch(form.dataset.next, {redirect: 'manual'}).catch(() => undefined);
+  if ((answer?.headers.get('Althing-Reader') ?? 'anonymous') !== 'anonymous') location.replace(form.dataset.next + place());
+}
+
+document.addEventListener('visibilitychange', goOnIfSignedIn);
+goOnIfSignedIn();

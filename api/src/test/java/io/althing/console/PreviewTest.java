@@ -27,6 +27,13 @@ class PreviewTest {
     }
 
     @Test
+    void the_emergency_rollback_names_its_version_while_a_newer_one_has_no_users() {
+        town.live(Town.V2);
+        town.rollout(Town.V3);
+        assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("As of now that is v2");
+    }
+
+    @Test
     void a_rollback_of_the_holdbacks_version_says_that_users_get_the_newer_one() {
         town.live(Town.V2);
         assertThat(Recall.of(town.state(), DIGITS, FRAME).words(Town.V1))

@@ -69,6 +69,20 @@ class RollOutDialogTest {
     }
 
     @Test
+    void a_monitoring_that_begins_behind_the_dialog_is_named_before_it_is_ended() throws Exception {
+        lookUpGets("Promise.resolve(Response.json({}))");
+        browser.value(
+                """
+                        const next = fetch;
+                        window.fetch = async (to, how) => how.cache ? new Response('<p data-post="/v1/rollouts" data-ends="Its monitoring ends.">') : next(to, how);
+                        0""");
+        browser.value(CONFIRM);
+        browser.await("ask.innerText.includes('Its monitoring ends.') && rollouts === 0");
+        browser.value(CONFIRM);
+        browser.await("rollouts === 1");
+    }
+
+    @Test
     void the_second_click_of_a_double_click_confirms_nothing() throws Exception {
         lookUpGets("Promise.resolve(Response.json({quarantine: 'crashes'}))");
         browser.value(CONFIRM);

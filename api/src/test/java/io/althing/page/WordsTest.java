@@ -16,6 +16,19 @@ import org.junit.jupiter.api.Test;
 
 class WordsTest {
     @Test
+    void rare_failures_do_not_look_like_none() {
+        assertThat(Words.rate(40, 1_000_000)).isEqualTo("0.0040 %");
+        assertThat(Words.rate(0, 1_000_000)).isEqualTo("0.00 %");
+    }
+
+    @Test
+    void a_removed_tag_is_named() {
+        assertThat(Words.of(List.of(new Event.TagDeleted(Town.DIGITS, "risk"),
+                new Event.VersionTagged(Town.DIGITS, Town.V1, List.of(), List.of("pii")))))
+                .containsExactly("digits: tag risk removed", "digits v1 has lost the tags pii");
+    }
+
+    @Test
     void two_regions_that_do_the_same_have_a_sentence_each() {
         var rollout = new RolloutId("01JDEMXAMP0000000000000000");
         assertThat(Words.of(List.of(new Event.PauseLifted(rollout, Town.AP, 0, "fine"),
