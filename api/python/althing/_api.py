@@ -35,6 +35,8 @@ class Api:
         self._patience = patience
         # The region that answered last; it is asked first.
         self.region: str | None = None
+        # The keys of changes that may have taken effect.
+        self._unsettled: set[str] = set()
 
     def get(self, path: str) -> Json:
         def send(api: str, first: bool) -> Answer:
@@ -76,7 +78,7 @@ class Api:
         """`key` is that of a change, and None for a request that changes nothing."""
         end = time.monotonic() + self._patience
         causes: dict[str, str] = {}
-        unknown = False
+        unknown = key in self._unsettled
         while True:
             first = not causes
             worth_repeating = False
@@ -113,6 +115,7 @@ class Api:
         tried = "".join(f"\n  {place}: {why}" for place, why in causes.items())
         if key is None:
             return Unavailable(f"no region can answer, and nothing was changed; see `althing status`{tried}")
+        self._unsettled.add(key)
         return OutcomeUnknown(
             f"the change may have taken effect, or may yet. Repeat the call with key={key!r}, and it takes effect once{tried}",
             key,

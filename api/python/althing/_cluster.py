@@ -19,6 +19,8 @@ class Cluster:
     """The content of an endpoints.json, and the tokens that go with it."""
 
     def __init__(self, target: str | os.PathLike[str] | None, token: str | None) -> None:
+        if isinstance(target, str) and not target.strip():
+            raise InvalidInput("the target is empty; name a cluster's endpoints.json, or leave the target out")
         self.file, self._token_file = _choose(target or os.environ.get("ALTHING_TARGET", "").strip())
         if not os.path.exists(self.file):
             raise InvalidInput(

@@ -17,6 +17,8 @@ from ._errors import InvalidInput
 
 _CONNECT_SECONDS = 5
 _BLOCK = 1 << 18
+# for the moment in which a file is replaced
+_last_authorities: dict[Path, str] = {}
 # ssl.VERIFY_X509_PARTIAL_CHAIN from Python 3.10 on: a listed intermediate is an authority, too
 _PARTIAL_CHAIN = 0x80000
 
@@ -101,11 +103,15 @@ def _node(host: str, port: int, authorities: Path) -> http.client.HTTPConnection
     context.check_hostname = False
     context.verify_flags |= _PARTIAL_CHAIN
     try:
-        context.load_verify_locations(cadata=read_text(authorities).encode("ascii", "ignore").decode())
+        text = read_text(authorities).encode("ascii", "ignore").decode()
+        context.load_verify_locations(cadata=text)
+        _last_authorities[authorities] = text
     except (ssl.SSLError, ValueError):
-        raise InvalidInput(
-            f"{authorities} is missing or holds no certificate; copy ca/authorities.pem of the cluster there"
-        ) from None
+        if authorities not in _last_authorities:
+            raise InvalidInput(
+                f"{authorities} is missing or holds no certificate; copy ca/authorities.pem of the cluster there"
+            ) from None
+        context.load_verify_locations(cadata=_last_authorities[authorities])
     try:
         connection = _secure(host, port, context)
     except ssl.SSLCertVerificationError:

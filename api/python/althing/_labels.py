@@ -25,8 +25,9 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
     if len(body) > _LARGEST:
         raise InvalidInput(f"these labels take {len(body) >> 20} MiB, and an agent takes 16 MiB; send fewer at a time")
     headers = {"Content-Type": "application/json", "Authorization": "Bearer " + cluster.operations_token(token)}
+    seconds = _SECONDS + len(items) // 2000
     try:
-        answer = exchange("POST", url + "/v1/feedback", headers, body, _SECONDS, cluster.authorities)
+        answer = exchange("POST", url + "/v1/feedback", headers, body, seconds, cluster.authorities)
     except NotSent as error:
         raise Unavailable(f"no label was sent to the agent at {url}: {error}; see `althing status`") from None
     except Unanswered as error:

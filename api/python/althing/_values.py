@@ -5,11 +5,15 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping
+from datetime import date, timedelta
 from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
 from ._errors import InvalidInput
+
+# tolist() would make 0.949999988079071 of 0.95, and nanoseconds of a time
+_LOSSY = ("float32", "float16", "datetime", "timedelta")
 
 
 def plain(value: Any) -> Any:
@@ -67,13 +71,16 @@ def _builtin(value: Any) -> Any:
     """With Python's own types at every depth, whose texts do not change with a library's release."""
     if isinstance(value, type):
         return value
+    if isinstance(value, (date, timedelta)):
+        return str(value)
     dtype = str(getattr(value, "dtype", ""))
-    if getattr(value, "shape", None) == () and dtype.startswith(("float32", "float16", "datetime", "timedelta")):
-        # tolist() would make 0.949999988079071 of 0.95, and nanoseconds of a time
+    if getattr(value, "shape", None) == () and dtype.startswith(_LOSSY):
         return float(str(value)) if dtype.startswith("float") else str(value)
     labels = list(value.keys()) if dtype and hasattr(value, "keys") else []
     if type(value) is dict or (labels != list(range(len(labels))) and len(set(labels)) == len(labels)):
         return {_builtin(name): _builtin(each) for name, each in dict(value).items()}
+    if dtype.startswith(_LOSSY):
+        value = list(value.to_numpy() if dtype.startswith("float") and hasattr(value, "to_numpy") else value)
     if isinstance(value, (set, frozenset)):
         value = sorted(value, key=str)
     if type(value) in (list, tuple):

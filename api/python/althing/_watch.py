@@ -23,7 +23,8 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool) -> bool:
     targets = {target["region"]: target for target in serving if target["region"] in rollout.regions}
     unconfirmed = _unconfirmed(rollout, targets)
     for region in unconfirmed:
-        if api.get(f"/v1/regions/{region}").get("absent"):
+        voting = rollout.raw["waits"].get(region, {}).get("rule") == "open-rollback-vote"
+        if not voting and api.get(f"/v1/regions/{region}").get("absent"):
             raise RolloutFailed(
                 f"{region} is absent and has not confirmed rollout {rollout.id}; `althing region list` shows what it may serve",
                 rollout,

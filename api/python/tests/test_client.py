@@ -260,6 +260,17 @@ class ClientTest(unittest.TestCase):
         self.client.create_model(self.model, key=lost.exception.key)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
 
+    def test_a_repetition_that_reaches_nobody_leaves_the_outcome_unknown(self):
+        file = self.folder / "failing.json"
+        file.write_text(json.dumps({"regions": [{**US, "api": self.proxy()}]}))
+        client = althing.Client(file, token=TOKENS["operator"], patience=0)
+        self.assertRaises(althing.OutcomeUnknown, client.create_model, self.model, key=self.model)
+        file.write_text(json.dumps({"regions": [{**US, "api": self.nobody()}]}))
+        self.assertRaises(althing.OutcomeUnknown, client.create_model, self.model, key=self.model)
+
+    def test_an_empty_target_is_not_the_default_cluster(self):
+        self.assertRaises(althing.InvalidInput, althing.Client, "")
+
     def test_a_change_that_reached_nobody_has_changed_nothing(self):
         start = time.monotonic()
         with self.assertRaisesRegex(althing.Unavailable, "(?s)nothing was changed.*nobody listens"):

@@ -93,7 +93,7 @@ final class RolloutCommands {
         JsonNode rollout = request.send(cluster, operator);
         QuarantineWarning.print(cluster, operator, rollout);
         if (watch) {
-            return watchStarted(cluster, new RolloutId(rollout.path("id").asText()));
+            return watchStarted(cluster, operator, new RolloutId(rollout.path("id").asText()));
         }
         cluster.print(rollout, Views::rolloutHead);
         return RolloutResult.failed(operator, rollout)
@@ -102,9 +102,9 @@ final class RolloutCommands {
     }
 
     /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */
-    private int watchStarted(ClusterOptions cluster, RolloutId rollout) {
+    private int watchStarted(ClusterOptions cluster, ApiClient operator, RolloutId rollout) {
         try {
-            return new RolloutWatch(cluster, rollout.value()).run(false);
+            return new RolloutWatch(cluster, rollout.value()).run(operator, false);
         } catch (UserError e) {
             boolean unreachable = e.exitCode() == ExitCode.UNREACHABLE;
             if (!unreachable && !(e instanceof ApiProblemException)) {
@@ -169,7 +169,7 @@ final class RolloutCommands {
     int watch(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--until-monitored", description = "stay until the monitoring is over, too") boolean untilMonitored) {
         try {
-            return new RolloutWatch(cluster, rollout.value()).run(untilMonitored);
+            return new RolloutWatch(cluster, rollout.value()).run(cluster.reader(), untilMonitored);
         } catch (ApiProblemException e) {
             // here the code of a refusal reads as a failed rollout
             throw e.problem().temporary() ? new ApiProblemException(e.problem(), ExitCode.UNREACHABLE) : e;

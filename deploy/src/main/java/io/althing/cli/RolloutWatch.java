@@ -68,8 +68,8 @@ final class RolloutWatch {
      *
      * @param untilMonitored whether to stay while regions monitor the version
      */
-    int run(boolean untilMonitored) {
-        Supplier<ApiClient> all = cluster.following(cluster.reader());
+    int run(ApiClient reader, boolean untilMonitored) {
+        Supplier<ApiClient> all = cluster.following(reader);
         while (true) {
             pauseIfStreamsBringNothing();
             ApiClient client = all.get().first(answering).connectedFirst();
@@ -106,7 +106,10 @@ final class RolloutWatch {
                             : RolloutResult.failure(cluster, rollout);
                 }
                 requireReader();
-                unconfirmed.forEach(region -> requirePresent(client, region));
+                unconfirmed.stream()
+                        .filter(region -> !Views.text(now.json().path("waits").path(region), "rule")
+                                .equals("open-rollback-vote"))
+                        .forEach(region -> requirePresent(client, region));
                 Thread guard = Thread.ofVirtual().start(() -> closeIfCutOff(client.first(events.region()), events));
                 try {
                     follow(events, !unconfirmed.isEmpty());

@@ -349,7 +349,7 @@ class ExitCodesTest {
 
         @Override
         public Integer call() {
-            return new RolloutWatch(cluster, ID, Duration.ofMillis(1)).run(false);
+            return new RolloutWatch(cluster, ID, Duration.ofMillis(1)).run(cluster.reader(), false);
         }
     }
 

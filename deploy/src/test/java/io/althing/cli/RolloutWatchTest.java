@@ -125,7 +125,7 @@ class RolloutWatchTest {
             us.answerOnce(EVENTS, 200, settled + moved("9.0", "much-later")).answer(EVENTS, 200, "")
                     .answerOnce(read, 200,
                             "{\"rollout\": {\"state\": \"monitoring\", \"rollbackVote\": \"b\"}, \"waits\": {\"us-east\": {\"rule\": \"open-rollback-vote\"}}}")
-                    .answer("GET /v1/regions/us-east", 200, "{}")
+                    .answer("GET /v1/regions/us-east", 200, "{\"absent\": true}")
                     .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
             Path file = dir.resolve("endpoints.json");
             FakeRegion.endpoints(us).write(file);

@@ -24,7 +24,7 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more)
             .compile("(\\d{4}-\\S+Z) (TRACE|DEBUG|INFO|WARN|ERROR) +(\\S+) *(.*)", Pattern.DOTALL);
     /** How the command line and Java begin the last words of a process. */
     private static final Pattern FATAL = Pattern
-            .compile("althing: |Exception in thread |Terminating due to |Error occurred during |Error: "
+            .compile("althing: |Exception in thread |Exception: |Terminating due to |Error occurred during |Error: "
                     + "|# A fatal error |# There is insufficient memory ");
     private static final Pattern OF_TRACE = Pattern.compile("\t|\\s*(\\w+\\.)+\\w*(Exception|Error)\\b");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'")
