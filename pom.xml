@@ -68,7 +68,7 @@
     <althing.jvm.flags>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:-UsePerfData</althing.jvm.flags>
     <!-- where the native libraries lie unpacked, if ./althing did that: else each process unpacks its own, and one that is killed leaves them -->
     <althing.test.native/>
-    <!-- tests are over before the JDK's second compiler would pay; those of raft-store, region-agent and chaos are not. With the first
+    <!-- tests are over before the JDK's second compiler would pay; those of raft-store and chaos are not. With the first
          compiler alone the JDK keeps so little room for code that it collects garbage again and again to find more -->
     <althing.test.jvm>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</althing.test.jvm>
     <!-- the second compiler pays only for the hottest methods, and with little inlining -->

@@ -10,10 +10,6 @@
   <name>Althing :: region-agent</name>
   <description>Policy file, serving gateway, telemetry, canary analysis, votes, life while cut off</description>
 
-  <properties>
-    <althing.test.jvm>${althing.test.hot}</althing.test.jvm>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.althing</groupId>
