@@ -73,7 +73,7 @@ def _builtin(value: Any) -> Any:
         return value
     if isinstance(value, (date, timedelta)):
         return str(value)
-    dtype = str(getattr(value, "dtype", ""))
+    dtype = str(getattr(value, "dtype", "")) if hasattr(value, "tolist") else ""
     if getattr(value, "shape", None) == () and dtype.startswith(_LOSSY):
         return float(str(value)) if dtype.startswith("float") else str(value)
     labels = list(value.keys()) if dtype and hasattr(value, "keys") else []

@@ -31,7 +31,7 @@
 </section>
 @if(!page.figures().isEmpty())
 <section aria-labelledby="analyses"><h2 id="analyses">Analyses</h2>
-<p class="note">The share of users whom each version failed, by each metric. The difference stands with the range in which the truth lies with 95 % certainty, however often one looks. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
+<p class="note">The share of users whom each version failed, by each metric. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. It stands with the range in which the truth lies with 95 % certainty, however often one looks. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
 <div class="figures">
 @for(var figures : page.figures())
 <article><h3>${figures.region()} <small>${figures.verdict()}</small></h3><p class="waits">${figures.reason()}</p>

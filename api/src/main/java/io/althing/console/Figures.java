@@ -79,10 +79,11 @@ public record Figures(String region, String verdict, String reason, List<Metric>
         return switch (metric.path("kind").asText()) {
             case "rate" -> {
                 double percent = less ? -100 : 100;
+                int digits = Math.clamp((long) Math.ceil(-Math.log10(Math.abs(high - low))) - 1, 1, 5);
                 yield range
-                        ? judged("%.1f", percent * Math.clamp(low, -1, 1)) + " to "
-                                + judged("%.1f", percent * Math.clamp(high, -1, 1))
-                        : judged("%.2f points", percent * Math.clamp(estimate, -1, 1));
+                        ? judged("%." + digits + "f", percent * Math.clamp(low, -1, 1)) + " to "
+                                + judged("%." + digits + "f", percent * Math.clamp(high, -1, 1))
+                        : judged("%." + Math.max(2, digits) + "f points", percent * Math.clamp(estimate, -1, 1));
             }
             case "quantile" -> range
                     ? String.format(Locale.ROOT, "%.2f to %.2f", low, high)

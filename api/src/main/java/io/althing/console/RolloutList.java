@@ -10,6 +10,7 @@ import io.althing.http.ProblemException;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
  * @param fault what is wrong with the search; empty if nothing is
  * @param unread why older rollouts cannot be listed; empty if they can
  */
-public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Rollout> rollouts,
+public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Line> rollouts,
         Optional<String> next, String fault, String unread) {
     static final List<String> FIELDS = List.of("q", "model", "region", "state", "owner", "since", "until");
     private static final int PAGE = 50;
@@ -47,6 +48,9 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         regions = List.copyOf(regions);
         rollouts = List.copyOf(rollouts);
     }
+
+    /** @param quarantine why the version of a rollout that succeeded is quarantined by now */
+    public record Line(Rollout rollout, Optional<String> quarantine) {}
 
     /** What one can filter by. A rollback goes through several states, and whoever looks for it should not have to know the last. */
     public enum Standing {
@@ -98,14 +102,14 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private RolloutList searched(AuditSearch.Query query, AuditSearch log, RegistryStore store) {
-        List<Rollout> found = new ArrayList<>();
+        List<Line> found = new ArrayList<>();
         Optional<Long> start = query.start();
         try {
             for (int scanned = 0; scanned < SCAN; scanned += query.limit()) {
                 AuditSearch.Page page = log
                         .find(new AuditSearch.Query(query.filter(), query.order(), start, query.limit()));
                 for (EntryRecord entry : page.entries()) {
-                    List<Rollout> more = store.read(new Consistency.Local(), state -> wanted(state, entry)).join()
+                    List<Line> more = store.read(new Consistency.Local(), state -> wanted(state, entry)).join()
                             .value();
                     if (!more.isEmpty() && found.size() >= PAGE) {
                         return with(found, Optional.of(entry.index()), "");
@@ -123,13 +127,14 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         }
     }
 
-    private RolloutList with(List<Rollout> found, Optional<Long> start, String why) {
+    private RolloutList with(List<Line> found, Optional<Long> start, String why) {
         return new RolloutList(layout, search, regions, found, start.map(search::next), "", why);
     }
 
-    private List<Rollout> wanted(RegistryState state, EntryRecord entry) {
+    private List<Line> wanted(RegistryState state, EntryRecord entry) {
         return requested(entry).flatMap(id -> state.get(Table.ROLLOUTS, id).stream())
-                .filter(rollout -> fits(state, rollout)).toList();
+                .filter(rollout -> fits(state, rollout)).map(rollout -> new Line(rollout, quarantine(state, rollout)))
+                .toList();
     }
 
     /** The search has parsed the entry already, and to read it as a record would cost as much again. */
@@ -148,27 +153,35 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     private boolean fits(RegistryState state, Rollout rollout) {
         return search.finds("q", rollout.model().value(), rollout.version().value(), rollout.id().value(),
                 rollout.requestedBy(), String.join(" ", rollout.requesters()), rollout.reason(), rollout.why(),
-                causes(state, rollout))
+                causes(state, rollout), search.get("q").flatMap(text -> quarantine(state, rollout)).orElse(""))
                 && search.get("region").stream()
                         .allMatch(region -> rollout.scope().stream().map(Region::value).anyMatch(region::equals))
                 && search.get("state").stream().allMatch(words -> Stream.of(Standing.values())
-                        .anyMatch(each -> Words.of(each).equals(words) && each.states.contains(rollout.state())))
+                        .anyMatch(each -> Words.of(each).equals(words) && (each.states.contains(rollout.state())
+                                || (each == Standing.ROLLED_BACK && quarantine(state, rollout).isPresent()))))
                 && fitsModel(state, rollout);
+    }
+
+    private static Optional<String> quarantine(RegistryState state, Rollout rollout) {
+        return Standing.SUCCEEDED.states.contains(rollout.state())
+                ? state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                        .flatMap(ModelVersion::quarantine)
+                : Optional.empty();
     }
 
     /** Why regions left the rollout; read only where a search can find something in it. */
     private String causes(RegistryState state, Rollout rollout) {
         return search.get("q").isEmpty() || rollout.state() == Rollout.State.SUCCEEDED
-                || rollout.state() == Rollout.State.ABORTED
-                        ? ""
-                        : Stream.concat(
-                                state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                                        .filter(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK)
-                                        .map(RegionRollout::why),
-                                rollout.rollbackVote().stream()
-                                        .flatMap(vote -> state.all(Table.VOTES, vote + "/").stream())
-                                        .filter(vote -> vote.choice() == Vote.Choice.ROLLBACK).map(Vote::basis))
-                                .collect(Collectors.joining(" "));
+
+                ? ""
+                : Stream.concat(
+                        state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                                .filter(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK)
+                                .map(RegionRollout::why),
+                        rollout.rollbackVote().stream()
+                                .flatMap(vote -> state.all(Table.VOTES, vote + "/").stream())
+                                .filter(vote -> vote.choice() == Vote.Choice.ROLLBACK).map(Vote::basis))
+                        .collect(Collectors.joining(" "));
     }
 
     private boolean fitsModel(RegistryState state, Rollout rollout) {

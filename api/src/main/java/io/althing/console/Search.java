@@ -114,7 +114,8 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
             return true;
         }
         String all = String.join("\n", texts).toLowerCase(Locale.ROOT);
-        for (String word : text(field).toLowerCase(Locale.ROOT).replace('\t', ' ').split(" ", -1)) {
+        for (String word : text(field).toLowerCase(Locale.ROOT).replace('\t', ' ').replace('\u3000', ' ')
+                .replace('\u00a0', ' ').split(" ", -1)) {
             if (!all.contains(word)) {
                 return false;
             }

@@ -143,6 +143,7 @@ async function show() {
 localize(content);
 if (slow) slow.hidden = false;
 document.addEventListener('visibilitychange', show);
+dialog.addEventListener('close', show);
 setInterval(show, PAUSE);
 
 // ---- buttons ----

@@ -66,9 +66,11 @@ function onSubmit(act) {
       fault.textContent = (unsettled.open && !message.includes(DOUBT) ? `Your earlier try ${DOUBT}, or may still do so. This one failed: ` : '') + message;
     });
     removeEventListener('beforeunload', stay);
-    // the next page may load slowly, and Back may restore this one
+    // the next page may load slowly; its loading may be stopped, and Back may restore this one
     button.disabled = Boolean(next);
-    addEventListener('pageshow', () => { button.disabled = false; }, {once: true});
+    const enable = () => { button.disabled = false; };
+    addEventListener('pageshow', enable, {once: true});
+    window.navigation?.addEventListener('navigateerror', enable, {once: true});
     if (next) location.href = next; else fault.scrollIntoView({block: 'nearest'});
   });
 }
@@ -113,6 +115,8 @@ function pairs(name) {
     if (!key) throw new Error(`The line "${line}" of the ${name} is not NAME=VALUE`);
     if (/^[^=]+=[^=([{"']*,\s*[\w.-]+\s*=/.test(line)) throw new Error(`The line "${line}" has several ${name}; write each on its own line`);
     if (name === 'metrics' && /^-?\d+,\d+$/.test(value)) throw new Error(`Searches cannot compare ${value}; write ${key} without a comma, with a decimal point if it needs one`);
+    if (name === 'metrics' && /=[^\s;]*[\s;]/.test(key)) throw new Error(`The line "${line}" has several metrics; write each on its own line`);
+    if (name === 'metrics' && /^[-+.\de]+\s*[,;%]$/.test(value)) throw new Error(`Searches cannot compare "${value}"; write ${key} as a number alone`);
     if (found.has(key)) throw new Error(`The ${name} name ${key} twice`);
     found.set(key, value);
   }

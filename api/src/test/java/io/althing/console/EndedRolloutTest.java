@@ -56,6 +56,14 @@ class EndedRolloutTest {
     }
 
     @Test
+    void a_succeeded_rollout_is_found_by_its_later_rollback() {
+        Moves.replace(region, Town.V2, Town.EU);
+        rollBack("v2");
+        assertThat(page("/console/rollouts?q=harm&state=rolled+back"))
+                .contains(">digits v2<", "quarantined since: rolled back: harm").doesNotContain(">digits v1<");
+    }
+
+    @Test
     void a_version_that_no_user_got_has_nothing_to_take_back() {
         String id = region.as(Town.OPERATOR).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v2\"}").json()
                 .getString("id");

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.http.TraceContext;
-import io.althing.registry.AliasName;
 import io.althing.registry.Event;
+import io.althing.registry.Origin;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
@@ -108,9 +108,9 @@ class WebhookMessagesTest extends MessagesSetUp {
 
     @Test
     void a_chat_that_asks_for_an_event_without_a_sentence_is_told_its_kind() {
-        assertThat(told(webhook(Format.SLACK, "alias-deleted"), "a",
-                new Event.AliasDeleted(Town.DIGITS, new AliasName("champion"))))
-                .containsExactly("{\"text\":\"digits: alias deleted\"}");
+        assertThat(told(webhook(Format.SLACK, "origin-recorded"), "a",
+                new Event.OriginRecorded(Town.DIGITS, Town.V1, Origin.NONE, "olga")))
+                .containsExactly("{\"text\":\"digits v1: origin recorded\"}");
     }
 
     @Test
