@@ -82,7 +82,7 @@ class Client:
         path = f"/v1/models/{_segment(model)}"
         files, schema = _files.of_model(file, format, schema)
         if examples is not None:
-            files.append(_files.of_examples(examples, schema))
+            files.append(_files.of_examples(examples, schema, format))
         elif format.lower() == "onnx":
             warnings.warn("without examples, nothing checks that the export answers as the trained model", stacklevel=2)
         body = _given(
@@ -234,6 +234,9 @@ def _regions(regions: Iterable[str] | None) -> list[str] | None:
     if regions is None:
         return None
     names = [regions] if isinstance(regions, str) else list(regions)
+    # a set has another order in each process, which would make a repeated key another request
+    if isinstance(regions, (set, frozenset)):
+        names.sort()
     if not names:
         raise InvalidInput("regions is empty; name regions, or leave it out to mean all")
     return names
@@ -249,7 +252,7 @@ def _lineage(lineage: Mapping[str, Any]) -> Json:
 
 def _tell(progress: Callable[[str], object] | None, lines: list[str], told: list[str]) -> list[str]:
     """Returns what to pass as `told` the next time. A wait that only counts down is no news."""
-    gists = [re.sub(r"\(.*", lambda why: re.sub(r"(\d{4}-\S+Z)|\d+", r"\1", why.group()), line) for line in lines]
+    gists = [re.sub(r"\(.*", lambda why: re.sub(r"(\d{4}-\S+Z|\d+ approval)|\d+", r"\1", why.group()), line) for line in lines]
     for line, gist in zip(lines, gists):
         if progress and gist not in told:
             progress(line)

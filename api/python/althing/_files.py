@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import hashlib
+import json
+import math
 import io
 import mmap
 import os
@@ -104,7 +106,7 @@ def _beside(model: Path | bytes, name: str) -> Path:
     return weights
 
 
-def of_examples(examples: Mapping[str, Any], schema: Json) -> File:
+def of_examples(examples: Mapping[str, Any], schema: Json, format: str = "onnx") -> File:
     if not isinstance(examples, Mapping) or set(examples) != {"inputs", "outputs"}:
         raise InvalidInput('give examples as {"inputs": rows, "outputs": answers}')
     sides = {side: _by_name(side, examples[side], schema) for side in ("inputs", "outputs")}
@@ -120,7 +122,26 @@ def of_examples(examples: Mapping[str, Any], schema: Json) -> File:
     data = _values.encode(sides)
     if len(data) > _LARGEST_EXAMPLES:
         raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")
+    if format.lower() == "onnx":
+        _require_answers(json.loads(data))
     return File(_EXAMPLES, "json", data)
+
+
+def _require_answers(sides: Json) -> None:
+    """Agents do not ask this. NaN for a missing input is a refusal of the request, and no failure."""
+    rows = list(zip(zip(*sides["inputs"].values()), zip(*sides["outputs"].values())))
+    failing = sum(_has_no_number(answer) and not _has_no_number(question) for question, answer in rows)
+    if failing * 100 > len(rows):
+        raise InvalidInput(
+            f"the answers to {failing} of {len(rows)} examples hold NaN or an infinite number, and callers would get"
+            " 500 for them; mask scores with a large number, and export the model again"
+        )
+
+
+def _has_no_number(value: Any) -> bool:
+    if isinstance(value, (list, tuple)):
+        return any(_has_no_number(each) for each in value)
+    return value is None or (isinstance(value, float) and not math.isfinite(value))
 
 
 def _by_name(side: str, given: Any, schema: Json) -> dict[str, Any]:

@@ -268,6 +268,10 @@ class ClientTest(unittest.TestCase):
         file.write_text(json.dumps({"regions": [{**US, "api": self.nobody()}]}))
         self.assertRaises(althing.OutcomeUnknown, client.create_model, self.model, key=self.model)
 
+    def test_examples_for_which_callers_would_get_no_answer_are_refused(self):
+        with self.assertRaisesRegex(althing.InvalidInput, "1 of 2 examples hold NaN"):
+            self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": ROWS, "outputs": [0, float("nan")]})
+
     def test_an_empty_target_is_not_the_default_cluster(self):
         self.assertRaises(althing.InvalidInput, althing.Client, "")
 
