@@ -72,6 +72,10 @@ final class FreezeCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(
                     "warning: the summer time rules in TZ are not read, so times have today's offset; name the zone, as in TZ=Europe/Berlin");
         }
+        if (System.getenv().getOrDefault("TZ", "").matches("GMT[+-]0?[1-9].*")) {
+            spec.commandLine().getErr().println(
+                    "warning: Java reads the sign in TZ the other way than your shell; name the zone, as in TZ=Europe/Berlin");
+        }
         ObjectNode body = JsonNodes.object().put("reason", reason.get()).put("until",
                 FreezeEnd.read(until.get(), ZonedDateTime.now(ZoneId.systemDefault())).toString());
         names(spec, "--regions", regions).forEach(body.withArray("regions")::add);

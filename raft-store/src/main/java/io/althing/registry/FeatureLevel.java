@@ -155,7 +155,8 @@ public final class FeatureLevel {
     /** From this level on, a rollback that names a stopped or aborted version quarantines it. */
     public static final int STOPPED_VERSIONS = 25;
 
-    /** From this level on, the {@link Index} lists versions by commit and dataset and rollouts by model, and refusals of a rollback and of lifting a freeze say more. */
+    /** From this level on, the {@link Index} lists versions by commit and dataset and rollouts by model, and refusals of a rollback and of lifting a freeze say more.
+    * Lifting a freeze for {@code *} ends it. */
     public static final int ORIGINS = 26;
 
     private static final int OF_BUILD = Math.max(ORIGINS, CommandRules.newest(Command.class));

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * <pre>{@code {"region"?: …, "exitCode": 1, "detail": …, "status"?: 409, "type"?: "stale-revision", "field"?: …, "rule"?: …, "kind": "refused"}}</pre>
  */
 public final class ProgramErrors {
-    private static final Pattern WANTED = Pattern.compile("(?:^|\n)(?:-o[\n=]?|--output[\n=])(?:json|yaml)(?:\n|$)",
+    private static final Pattern WANTED = Pattern.compile("(?:^|\n)(?:-f?o[\n=]?|--output[\n=])(?:json|yaml)(?:\n|$)",
             Pattern.CASE_INSENSITIVE);
 
     private ProgramErrors() {}

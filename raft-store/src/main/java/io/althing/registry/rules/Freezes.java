@@ -114,6 +114,7 @@ final class Freezes {
                 .findFirst();
         List<String> except = sorted(Stream.concat(freeze.except().stream(), command.models().stream()).toList());
         boolean whole = command.models().isEmpty()
+                || (command.models().contains("*") && context.follows(FeatureLevel.ORIGINS))
                 || (!freeze.models().isEmpty() && freeze.models().stream().allMatch(name -> among(name, except)));
         if (!whole && except.size() > MOST) {
             return DecisionContext.invalid("models", command.models(), "a freeze has at most " + MOST + " exceptions");
