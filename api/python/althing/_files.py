@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import hashlib
+import io
 import json
 import math
-import io
 import mmap
 import os
 from collections.abc import Mapping
