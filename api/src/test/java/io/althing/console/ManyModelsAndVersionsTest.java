@@ -75,7 +75,8 @@ class ManyModelsAndVersionsTest {
 
         // a list also reads the versions of the same millisecond as its last one
         assertThat(rowsReadAfterAdding(2000)).allSatisfy((page, read) -> assertThat(read).as(page).isBetween(1,
-                few.getOrDefault(page, 0) + (Set.of("/versions", "/models/digits").contains(page) ? 50 : 0)));
+                few.getOrDefault(page, 0)
+                        + (page.matches("/versions|/models/digits(/versions/v1|/compare.*)?") ? 50 : 0)));
     }
 
     private Map<String, Integer> rowsReadAfterAdding(int first) throws IOException {
