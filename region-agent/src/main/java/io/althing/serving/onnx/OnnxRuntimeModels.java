@@ -8,7 +8,6 @@ import ai.onnxruntime.SequenceInfo;
 import ai.onnxruntime.TensorInfo;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
-import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.TensorSpec;
@@ -16,10 +15,12 @@ import io.althing.serving.runtime.Examples;
 import io.althing.serving.runtime.FixedBatch;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.Loading;
+import io.althing.serving.runtime.LostRows;
 import io.althing.serving.runtime.ModelLoadException;
 import io.althing.serving.runtime.ModelRuntime;
 import io.althing.serving.runtime.TimeLimits;
 import io.althing.serving.runtime.Trial;
+import io.althing.serving.runtime.WantedVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,10 +61,7 @@ public final class OnnxRuntimeModels implements ModelRuntime {
             if (fault.isPresent()) {
                 throw new ModelLoadException(model, version, fault.get());
             }
-            OnnxModel opened = open(model, version, artifact);
-            List<InferRequest> known = examples.or(() -> Examples.beside(artifact))
-                    .map(file -> Examples.some(file, opened.schema())).orElse(List.of());
-            return tried(model, version, opened, declared, new Trial.Known(known, OnnxFile.categories(artifact)));
+            return tried(new WantedVersion(model, version, artifact, declared));
         } catch (IOException e) {
             throw new ModelLoadException(model, version, "its file cannot be read: " + e, e);
         }
@@ -84,11 +82,21 @@ public final class OnnxRuntimeModels implements ModelRuntime {
         }
     }
 
-    private LoadedModel tried(ModelName model, VersionId version, OnnxModel opened, ModelSchema declared,
-            Trial.Known known) throws ModelLoadException {
+    private LoadedModel tried(WantedVersion wanted) throws ModelLoadException, IOException {
+        ModelName model = wanted.model();
+        VersionId version = wanted.version();
+        OnnxModel opened = open(model, version, wanted.artifact());
         try {
-            Trial.Answered answered = Trial.withTwoRows(opened, Trial.ask(opened, declared, known, patience));
-            return FixedBatch.around(opened.with(answered, declared), answered, known.examples());
+            Optional<Path> file = examples.or(() -> Examples.beside(wanted.artifact()));
+            var known = new Trial.Known(file.map(one -> Examples.some(one, opened.schema())).orElse(List.of()),
+                    OnnxFile.categories(wanted.artifact()));
+            Trial.Answered answered = Trial.withTwoRows(opened, Trial.ask(opened, wanted.declared(), known, patience));
+            return LostRows.around(
+                    FixedBatch.around(opened.with(answered, wanted.declared()), answered, known.examples()),
+                    wanted.artifact(), file);
+        } catch (IOException e) {
+            opened.close();
+            throw e;
         } catch (InferenceException e) {
             opened.close();
             throw ModelLoadException.unanswered(model, version, e);

@@ -7,9 +7,9 @@ import io.althing.registry.VersionId;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.runtime.Examples;
-import io.althing.serving.runtime.FixedBatch;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.Loading;
+import io.althing.serving.runtime.LostRows;
 import io.althing.serving.runtime.ModelLoadException;
 import io.althing.serving.runtime.VectorizerFaults;
 import io.althing.serving.runtime.WantedVersion;
@@ -125,23 +125,24 @@ public final class TrialProcess {
     static ModelSchema here(WantedVersion wanted, Optional<Path> examples) throws ModelLoadException {
         try (var runtime = new OnnxRuntimeModels(Loading.USUAL_DEADLINE, examples);
                 LoadedModel loaded = Loading.ready(runtime, wanted, examples, Loading.USUAL_DEADLINE)) {
-            requireTextsRead(wanted, loaded, examples.isPresent());
+            if (loaded instanceof LostRows lost) {
+                throw new ModelLoadException(wanted.model(), wanted.version(), lost.why());
+            }
             if (examples.isPresent()) {
                 requireAnswerable(wanted, examples.get(), loaded);
+            } else {
+                requireTextsRead(wanted);
             }
             return loaded.schema();
         }
     }
 
-    /** Agents do not ask this either. Examples that agree show that misread words are rare; those with a dropped row are asked one by one, and agree. */
-    private static void requireTextsRead(WantedVersion wanted, LoadedModel loaded, boolean compared)
-            throws ModelLoadException {
+    /** Agents do not ask this either. Examples that agree would show that misread words are rare. */
+    private static void requireTextsRead(WantedVersion wanted) throws ModelLoadException {
         try {
             VectorizerFaults faults = VectorizerFaults.of(wanted.artifact());
-            boolean rowByRow = loaded instanceof FixedBatch fixed && fixed.rowByRow();
-            Optional<String> fault = faults.dropped().filter(why -> !rowByRow).or(() -> faults.misread()
-                    .filter(why -> !compared)
-                    .map(why -> why + ", or show by --examples that its answers are right" + faults.unseen()));
+            Optional<String> fault = faults.misread()
+                    .map(why -> why + ", or show by --examples that its answers are right" + faults.unseen());
             if (fault.isPresent()) {
                 throw new ModelLoadException(wanted.model(), wanted.version(), fault.get());
             }
@@ -154,8 +155,7 @@ public final class TrialProcess {
     private static void requireAnswerable(WantedVersion wanted, Path examples, LoadedModel loaded)
             throws ModelLoadException {
         try {
-            Optional<String> failures = Examples.failures(examples, loaded.schema());
-            Optional<String> fault = failures.isPresent() ? failures : Examples.merged(loaded, examples);
+            Optional<String> fault = Examples.failures(examples, loaded.schema());
             if (fault.isPresent()) {
                 throw new ModelLoadException(wanted.model(), wanted.version(), fault.get());
             }

@@ -208,24 +208,21 @@ public final class Examples {
     }
 
     /**
-     * Why callers who send several rows would not get an answer for each, a clause; empty if they would, or if the model refuses such a request. The comparison
-     * does not show this: it asks such a model row by row.
+     * The outputs of the examples that lack an answer for each of two rows; none if the model refuses such a request. The comparison does not show this: it
+     * asks such a model row by row.
      */
-    public static Optional<String> merged(LoadedModel model, Path file) throws IOException {
-        Examples examples = read(file, model.schema());
-        List<String> wanted = List.copyOf(examples.outputs.keySet());
+    static List<String> merged(LoadedModel model, Path file) {
         try {
+            Examples examples = read(file, model.schema());
+            List<String> wanted = List.copyOf(examples.outputs.keySet());
             List<Tensor> row = examples.question(0, 1).inputs();
             List<Tensor> once = model.infer(new InferRequest(Optional.empty(), row, wanted));
             List<Tensor> twice = model.infer(new InferRequest(Optional.empty(),
                     row.stream().map(input -> Rows.pick(input, 0, 0)).toList(), wanted));
             return IntStream.range(0, wanted.size()).filter(i -> twice.get(i).size() < 2 * once.get(i).size())
-                    .mapToObj(i -> "output '" + wanted.get(i) + "' does not have an answer for each of two rows, so"
-                            + " callers who send several would get wrong ones; export it with a fixed batch of one row,"
-                            + " or so that the number of rows stays open (in PyTorch x.shape[0], not len(x))")
-                    .findFirst();
-        } catch (InferenceException e) {
-            return Optional.empty();
+                    .mapToObj(wanted::get).toList();
+        } catch (IOException | IllegalArgumentException | InferenceException e) {
+            return List.of();
         }
     }
 

@@ -115,7 +115,7 @@ public final class FixedBatch implements LoadedModel {
     }
 
     /** Whether the model gets each row alone. */
-    public boolean rowByRow() {
+    boolean rowByRow() {
         return batch == 1;
     }
 

@@ -71,7 +71,7 @@ public final class VectorizerFaults {
     }
 
     /** Why it answers fewer rows than it is asked, a clause with the remedy. */
-    public Optional<String> dropped() {
+    Optional<String> dropped() {
         return dropped;
     }
 

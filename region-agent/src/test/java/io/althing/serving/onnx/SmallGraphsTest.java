@@ -175,12 +175,20 @@ class SmallGraphsTest {
     }
 
     @Test
-    void a_registered_version_loads_though_it_gives_several_rows_one_answer(@TempDir Path directory) throws Exception {
+    void a_registered_version_that_gives_several_rows_one_answer_answers_only_single_rows(@TempDir Path directory)
+            throws Exception {
         Path examples = Files.writeString(directory.resolve(Examples.NAME),
                 "{\"inputs\": [[1, 3], [4, 6]], \"outputs\": [2, 5]}");
-        try (var runtime = new OnnxRuntimeModels()) {
-            Loading.ready(runtime, new WantedVersion(DIGITS, V1, file("merged"), ModelSchema.UNKNOWN),
-                    Optional.of(examples), GatewaySettings.Patience.USUAL).close();
+        var wanted = new WantedVersion(DIGITS, V1, Files.copy(file("merged"), directory.resolve("m.onnx")),
+                ModelSchema.UNKNOWN);
+        try (var runtime = new OnnxRuntimeModels();
+                LoadedModel model = Loading.ready(runtime, wanted, Optional.of(examples),
+                        GatewaySettings.Patience.USUAL)) {
+            assertThat(((Tensor.Floats) model.infer(InferRequest.of(rows("x", 2, 1, 3))).getFirst()).values())
+                    .containsExactly(2);
+            assertThatThrownBy(() -> model.infer(InferRequest.of(rows("x", 2, 1, 3, 4, 6))))
+                    .isInstanceOfSatisfying(InferenceException.class, e -> assertThat(e.fault()).isEqualTo(Fault.MODEL))
+                    .hasMessageContaining("one row at a time");
         }
     }
 

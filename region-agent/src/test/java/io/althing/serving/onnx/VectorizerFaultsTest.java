@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.serving.gateway.GatewaySettings;
+import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.ModelSchema;
+import io.althing.serving.oip.Tensor;
 import io.althing.serving.runtime.Examples;
+import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.Loading;
 import io.althing.serving.runtime.VectorizerFaults;
 import io.althing.serving.runtime.WantedVersion;
@@ -91,8 +94,21 @@ class VectorizerFaultsTest {
     void a_version_that_was_registered_so_still_loads_in_an_agent() throws Exception {
         try (var runtime = new OnnxRuntimeModels()) {
             Loading.ready(runtime, wanted("german"), Optional.empty(), GatewaySettings.Patience.USUAL).close();
-            Loading.ready(runtime, wanted("stopped"), Optional.empty(), GatewaySettings.Patience.USUAL).close();
         }
+    }
+
+    @Test
+    void an_agent_fails_only_the_requests_from_which_an_export_drops_a_row() throws Exception {
+        try (var runtime = new OnnxRuntimeModels();
+                LoadedModel model = Loading.ready(runtime, wanted("stopped"), Optional.empty(),
+                        GatewaySettings.Patience.USUAL)) {
+            assertThat(model.infer(texts("good", "bad")).getFirst().size()).isEqualTo(2);
+            assertThatThrownBy(() -> model.infer(texts("the", "good"))).hasMessageContaining("keep_empty_string");
+        }
+    }
+
+    private static InferRequest texts(String... rows) {
+        return InferRequest.of(new Tensor.Texts("x", new long[]{rows.length}, rows));
     }
 
     @Test
