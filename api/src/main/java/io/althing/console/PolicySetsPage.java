@@ -95,12 +95,13 @@ public record PolicySetsPage(PageLayout layout, long active, List<Step> steps, O
                         .sorted().map(Optional::of));
         return new Step(from, to, Optional.empty(),
                 owners.filter(owner -> !digest(before, owner).equals(digest(after, owner))).map(owner -> {
-                    List<FieldChange> changes = digest(before, owner).isEmpty() || digest(after, owner).isEmpty()
-                            ? List.of()
-                            : owner.map(region -> language.changes(Policies.region(state, from, region),
-                                    Policies.region(state, to, region)))
-                                    .orElseGet(() -> language.changes(Policies.global(state, from),
-                                            Policies.global(state, to)));
+                    List<FieldChange> changes = (from > 0 && digest(before, owner).isEmpty())
+                            || (to > 0 && digest(after, owner).isEmpty())
+                                    ? List.of()
+                                    : owner.map(region -> language.changes(Policies.region(state, from, region),
+                                            Policies.region(state, to, region)))
+                                            .orElseGet(() -> language.changes(Policies.global(state, from),
+                                                    Policies.global(state, to)));
                     return new File(owner, digest(before, owner), digest(after, owner), changes, Optional.empty());
                 }).toList());
     }
