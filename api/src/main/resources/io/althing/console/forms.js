@@ -100,8 +100,11 @@ function upload(file, digest) {
     request.open('PUT', `/v1/artifacts/${digest}`);
     request.responseType = 'json';
     Object.entries({...OWN, 'Content-Type': 'application/octet-stream'}).forEach(header => request.setRequestHeader(...header));
-    request.upload.onprogress = sent => progress(`Sending ${file.name}`, sent.loaded, file.size);
-    request.onerror = () => reject(new Error(`The upload of ${file.name} broke off, and nothing was registered. ${AGAIN}`));
+    let stalled;
+    const watch = () => { clearTimeout(stalled); stalled = setTimeout(() => request.abort(), 120_000); };
+    request.onloadstart = watch;
+    request.upload.onprogress = sent => { watch(); progress(`Sending ${file.name}`, sent.loaded, file.size); };
+    request.onerror = request.onabort = () => reject(new Error(`The upload of ${file.name} broke off, and nothing was registered. ${AGAIN}`));
     request.onload = () => request.response?.sha256 ? resolve() : reject(refusal(request.status, request.response));
     request.send(file);
   });
