@@ -170,9 +170,14 @@ public final class Problems {
     /** The registry's refusals are stored, so only their words tell that a name is unknown. */
     private static Problem invalid(Rejection.InvalidField refusal) {
         Problem problem = invalidField(refusal.field(),
-                (refusal.value().isBlank() ? "no value was given: " : "'" + refusal.value() + "' is refused: ")
+                (refusal.value().isBlank() ? lacking(refusal) : "'" + refusal.value() + "' is refused: ")
                         + refusal.detail());
         return Stream.of("no such ", "there is no model '", "there is no region '")
                 .anyMatch(refusal.detail()::startsWith) ? problem.with("rule", "unknown-name") : problem;
+    }
+
+    /** A time that cannot be stored is left out of its refusal, too. */
+    private static String lacking(Rejection.InvalidField refusal) {
+        return refusal.detail().startsWith("must be a time") ? "" : "no value was given: ";
     }
 }
