@@ -1,19 +1,20 @@
 package io.althing.console;
 
 import io.althing.codec.RecordJson;
+import io.althing.history.Difference;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.history.Difference;
 import io.althing.registry.Table;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
  * The form for a new version of a model.
  *
- * @param served a version that a region has as its stable one, or monitors; only a version with compatible inputs and outputs can follow it
+ * @param served the newest version that a region has as its stable one, or monitors; only a version with compatible inputs and outputs can follow it
  */
 public record RegisterPage(PageLayout layout, ModelName model, Optional<ModelVersion> served) {
     private static final RecordJson JSON = new RecordJson();
@@ -22,7 +23,8 @@ public record RegisterPage(PageLayout layout, ModelName model, Optional<ModelVer
         return state.get(Table.MODELS, name.value()).map(model -> new RegisterPage(layout.about(name), name,
                 state.all(Table.TARGETS, name + "/").stream()
                         .flatMap(target -> Difference.toBeReplaced(state, target).stream())
-                        .flatMap(version -> state.get(Table.VERSIONS, Table.key(name, version)).stream()).findFirst()));
+                        .flatMap(version -> state.get(Table.VERSIONS, Table.key(name, version)).stream())
+                        .max(Comparator.comparing(ModelVersion::createdAt))));
     }
 
     /** The inputs and outputs of the served version, as JSON; empty if none is served. */

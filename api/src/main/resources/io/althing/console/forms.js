@@ -140,14 +140,25 @@ function written({inputs, outputs}) {
 }
 
 // The file's tensors, each as it was registered for another version if the file allows that: it may leave lengths open, and knows nothing optional.
-function likeRegistered(own, registered) {
-  const allows = ({name, datatype, shape}, wanted) => name === wanted.name && datatype === wanted.datatype
-    && (!shape || (shape.length === wanted.shape.length && shape.every((length, i) => length === wanted.shape[i] || length < 0 || wanted.shape[i] < 0)));
-  return Object.fromEntries(['inputs', 'outputs'].map(side => {
-    const tensors = own[side].map(tensor => registered[side].find(wanted => allows(tensor, wanted)) ?? tensor);
-    const same = tensors.length === registered[side].length && registered[side].every(wanted => tensors.includes(wanted));
-    return [side, same ? registered[side] : tensors];
-  }));
+export function likeRegistered(own, registered) {
+  const allows = (side, {name, datatype, shape}, wanted) => {
+    // an input with a fixed length refuses requests, but for its rows, which the gateway fills up
+    const mayFix = i => side === 'outputs' || (i === 0 && (shape[0] === 1 || shape.length > 1));
+    return name === wanted.name && datatype === wanted.datatype && (!shape || (shape.length === wanted.shape.length
+      && shape.every((length, i) => length === wanted.shape[i] || length < 0 || (wanted.shape[i] < 0 && mayFix(i)))));
+  };
+  const [inputs, outputs] = ['inputs', 'outputs'].map(side => own[side].map(tensor => registered[side].find(wanted => allows(side, tensor, wanted)) ?? tensor));
+  return {inputs: inAnyOrder(inputs, registered.inputs) ? registered.inputs : inputs, outputs};
+}
+
+const inAnyOrder = (tensors, wanted) => tensors.length === wanted.length && wanted.every(each => tensors.includes(each));
+
+// What to warn of in a schema that `likeRegistered` gave; empty if it is the served one.
+export function schemaWarning(schema, registered, served) {
+  if (written(schema) === written(registered)) return '';
+  return schema.inputs === registered.inputs && inAnyOrder(schema.outputs, registered.outputs)
+    ? `Its outputs come in another order than those of ${served}. A rollout does not refuse that, and callers who read by position would get wrong values.`
+    : `They differ from those of ${served}, so this version cannot be rolled out where ${served} is served, unless it only adds outputs or optional inputs.`;
 }
 
 // Browsers read no file that has changed since it was chosen, and keep its former size.
@@ -192,13 +203,13 @@ async function newVersion() {
     if (!isOnnx() || !form.elements.files.files.length) return;
     try {
       const {file, schema} = await inspect();
-      const text = written(registered ? likeRegistered(schema, registered) : schema);
-      const same = registered && text === written(registered);
+      const described = registered ? likeRegistered(schema, registered) : schema;
+      const text = written(described);
+      const warning = registered && schemaWarning(described, registered, served);
       // an edit stays while the file says the same
       if (text !== offered || !field('ioSchema')) form.elements.ioSchema.value = offered = text;
-      note.className = registered && !same ? 'doubtful' : 'note';
-      note.textContent = `Read from ${file.name}.` + (!registered ? '' : same ? ` They are those of ${served}, which is served.`
-        : ` They differ from those of ${served}, so this version cannot be rolled out where ${served} is served, unless it only adds outputs or optional inputs.`);
+      note.className = warning ? 'doubtful' : 'note';
+      note.textContent = `Read from ${file.name}. ${warning || (registered ? `They are those of ${served}, which is served.` : '')}`;
     } catch (why) {
       fault.textContent = why.message;
     }

@@ -57,7 +57,25 @@ class RegisterFormTest {
             assertThat(browser.text()).contains("by olga", "clicks:12 views:3", "accuracy\t0.9", "input x\tBYTES [7]",
                     Sha256.of(Files.readAllBytes(model)).value());
             requireDigestsOfAnyLength(browser);
+            browser.open(region.base().resolve("/console/models/echo/register").toString());
+            browser.await("document.forms.register && document.readyState === 'complete'");
+            assertThat(warning(browser, "[1, -1]", "ab")).isEmpty();
+            assertThat(warning(browser, "[-1, 4]", "ab")).contains("cannot be rolled out");
+            assertThat(warning(browser, "[-1, -1]", "ba")).contains("another order");
         }
+    }
+
+    /** For a file with this input and these outputs, while a version with an open input and the outputs a and b is served. */
+    private static String warning(Chromium browser, String shape, String outputs) throws Exception {
+        return browser
+                .value("""
+                        import('%s').then(({schemaWarning, likeRegistered}) => {
+                          const schema = (shape, names) => ({inputs: [{name: 'x', shape}], outputs: [...names].map(name => ({name, shape: [-1]}))});
+                          const served = schema([-1, -1], 'ab');
+                          return schemaWarning(likeRegistered(schema(%s, '%s'), served), served, 'v1');
+                        })"""
+                        .formatted(Assets.address("forms.js"), shape, outputs))
+                .asText();
     }
 
     @Test
