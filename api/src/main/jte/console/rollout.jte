@@ -55,7 +55,10 @@
 <div class="links">@for(long entry : ballot.entries())<a href="/console/audit/${entry}">entry ${entry}</a> @endfor</div></section>
 @endfor
 @if(page.difference().isPresent())
-<section aria-labelledby="difference"><h2 id="difference">What is different in ${rollout.version().value()}</h2>@template.console.difference(difference = page.difference().get(), version = rollout.version().value())</section>
+<section aria-labelledby="difference"><h2 id="difference">What is different in ${rollout.version().value()}</h2>
+@if(page.replaced().size() > 1)<p class="doubtful">Its regions had different versions before, and the table shows one of them.</p>
+<p class="links">@for(var before : page.replaced())<a href="/console/models/${rollout.model().value()}/compare?a=${before.version().value()}&amp;b=${rollout.version().value()}">Compare with ${before.version().value()} (${before.regions()})</a> @endfor</p>@endif
+@template.console.difference(difference = page.difference().get(), version = rollout.version().value())</section>
 @endif
 <section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = page.story())</section>
 `)

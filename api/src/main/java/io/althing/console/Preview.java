@@ -58,6 +58,20 @@ record Preview(RegistryState state, Actor reader) {
         };
     }
 
+    /** Which of the served versions would return to this one; empty if none would. */
+    String wayBack(ModelName model, List<VersionId> served, VersionId version) {
+        String names = served.stream()
+                .filter(each -> outcome(new Command.RollbackModel(model, Optional.of(each), Optional.empty(), List.of(),
+                        REASON)) instanceof Outcome.Accepted accepted
+                        && targets(accepted).anyMatch(
+                                target -> target.model().equals(model) && target.stable().equals(Optional.of(version))))
+                .map(VersionId::value).collect(Collectors.joining(" or "));
+        return names.isEmpty()
+                ? ""
+                : " A rollback of " + names + " would now return to " + version
+                        + ". Afterwards it needs another good version that the region has served, and fails without one.";
+    }
+
     private String kept(Event.ModelRolledBack back, List<Region> asked, Outcome.Accepted accepted) {
         String regions = state.all(Table.TARGETS, back.model() + "/").stream()
                 .filter(target -> target.names(back.version()))

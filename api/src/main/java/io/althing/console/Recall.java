@@ -73,6 +73,14 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 !Segment.of(state, model).isEmpty(), served, effects, bases);
     }
 
+    /** A copy that also knows what a rollback of this version would do, if no region serves it. */
+    Recall with(Preview preview, ModelName model, VersionId version) {
+        Map<Optional<VersionId>, String> more = new HashMap<>(effects);
+        more.computeIfAbsent(Optional.of(version),
+                named -> preview.rollback(model, named, regions) + preview.wayBack(model, served, version));
+        return new Recall(allowed, regions, main, segments, served, more, bases);
+    }
+
     /** What a rollback of the newest version is asked for with. */
     public String body() {
         return json(Stream.empty());
@@ -113,7 +121,8 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     /** What a person is told who is about to roll back a version that no region serves. */
     public String quarantineWords(VersionId version) {
         return "No rollback will return to " + version + ", and a new rollout of it"
-                + " will need a reason. If one was requested or it is served by now, it is rolled back.";
+                + " will need a reason. If one was requested or it is served by now, it is rolled back."
+                + (segments ? ofSegments() : "") + effects.getOrDefault(Optional.of(version), "");
     }
 
     /** What a person is told who is about to lift the version's quarantine. */

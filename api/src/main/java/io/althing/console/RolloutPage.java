@@ -35,17 +35,17 @@ import java.util.stream.Stream;
  * @param waivable the regions that a person can let go on without a result of their analysis
  * @param onAbort what an abort by the reader would change
  * @param onStart what its beginning would end of the rollout before
-
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reach, Journey journey, boolean approvable,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onStart,
         List<Figures> figures, List<Ballot> ballots,
-        Optional<Difference> difference, List<Shares> shares, List<StoryLine> story) {
+        Optional<Difference> difference, List<Difference.Replaced> replaced, List<Shares> shares,
+        List<StoryLine> story) {
     private static final String WITHOUT_EVIDENCE = "{\"withoutEvidence\":true}";
 
     public RolloutPage {
         waivable = List.copyOf(waivable);
-
+        replaced = List.copyOf(replaced);
         approvers = List.copyOf(approvers);
         figures = List.copyOf(figures);
         ballots = List.copyOf(ballots);
@@ -175,7 +175,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
         var preview = new Preview(state, layout.actor());
         return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(layout.about(rollout.model()),
                 state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
-                        .map(version -> Recall.of(state, rollout.model(), layout)),
+                        .map(version -> Recall.of(state, rollout.model(), layout).with(preview, rollout.model(),
+                                rollout.version())),
                 Reach.of(state, rollout), Journey.of(state, rollout, now),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL
                         && layout.reaches(rollout)
@@ -187,7 +188,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                 Promotion.of(state, rollout, now.time()), Questions.waivable(state, rollout, now.time()),
                 preview.abort(rollout), preview.nextRollout(rollout.model()), List.of(),
                 ballots(state, rollout, List.of()),
-                Difference.of(state, rollout), List.of(), List.of()));
+                Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of()));
     }
 
     /** The state names only the last vote; the story has those before it. */
@@ -200,8 +201,6 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
         return new RolloutPage(layout, recall, reach, journey, approvable, approvers, promotion, waivable, onAbort,
                 onStart, live,
-                votes,
-                difference,
-                traffic, happened);
+                votes, difference, replaced, traffic, happened);
     }
 }

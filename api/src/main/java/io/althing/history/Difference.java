@@ -13,6 +13,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,15 +32,30 @@ public record Difference(VersionId before, List<FieldChange> changes) {
 
     /** Between a rollout's version and the one that its regions served before, preferably a region that has begun; empty if they served none. */
     public static Optional<Difference> of(RegistryState state, Rollout rollout) {
-        return state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                .sorted(Comparator.comparing(part -> part.step() < 0))
-                .map(part -> rollout.state() == Rollout.State.AWAITING_APPROVAL
-                        ? state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
-                                .flatMap(target -> toBeReplaced(state, target))
-                        : part.previous())
-                .flatMap(Optional::stream).filter(before -> !before.equals(rollout.version())).findFirst()
-                .flatMap(before -> version(state, rollout, before).flatMap(old -> version(state, rollout,
+        return replaced(state, rollout).stream().findFirst()
+                .flatMap(before -> version(state, rollout, before.version()).flatMap(old -> version(state, rollout,
                         rollout.version()).map(fresh -> between(old, fresh))));
+    }
+
+    /** @param regions their names, with commas between them */
+    public record Replaced(VersionId version, String regions) {}
+
+    /** The versions that a rollout's regions served before, first that of a region that has begun. */
+    public static List<Replaced> replaced(RegistryState state, Rollout rollout) {
+        Map<VersionId, String> regions = new LinkedHashMap<>();
+        state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                .sorted(Comparator.comparing(part -> part.step() < 0))
+                .forEach(part -> previous(state, rollout, part).filter(before -> !before.equals(rollout.version()))
+                        .ifPresent(before -> regions.merge(before, part.region().value(),
+                                (some, next) -> some + ", " + next)));
+        return regions.entrySet().stream().map(each -> new Replaced(each.getKey(), each.getValue())).toList();
+    }
+
+    private static Optional<VersionId> previous(RegistryState state, Rollout rollout, RegionRollout part) {
+        return rollout.state() == Rollout.State.AWAITING_APPROVAL
+                ? state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                        .flatMap(target -> toBeReplaced(state, target))
+                : part.previous();
     }
 
     /** The version that the region's next rollout is compared with: its beginning makes a monitored canary the stable one. */

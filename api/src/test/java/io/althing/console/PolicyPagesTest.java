@@ -71,6 +71,7 @@ class PolicyPagesTest {
         assertThat(page("/console/policies/compare?a=4&b=2")).contains("Its policies are those of set 4");
         assertThat(page("/console/policies/compare?a=1&b=5")).contains("to 4, the active one");
         assertThat(page("/console/policies/compare?b=0")).doesNotContain("Name two sets");
+        assertThat(page("/console/policies/compare?a=0&b=3")).containsSubsequence("onSilence", "<ins>keep");
     }
 
     @Test

@@ -41,6 +41,16 @@ class PreviewTest {
     }
 
     @Test
+    void the_quarantine_of_an_older_version_says_what_changes_and_whose_way_back_it_is() {
+        Town plain = Town.serving();
+        RolloutId older = plain.live(Town.V2);
+        plain.live(Town.V3);
+        assertThat(RolloutPage.of(plain.state(), older, FRAME).orElseThrow().recall().orElseThrow()
+                .quarantineWords(Town.V2))
+                .contains("no region changes what it serves", "A rollback of v3 would now return to v2");
+    }
+
+    @Test
     void the_watch_after_a_rollback_is_shown_and_the_next_rollout_is_warned_of_it() {
         RolloutId id = town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));

@@ -35,6 +35,8 @@ class DifferenceTest {
         town.advance(id, Town.US);
 
         assertThat(Difference.of(town.state(), town.rollout(id))).map(Difference::before).contains(Town.V2);
+        assertThat(Difference.replaced(town.state(), town.rollout(id))).containsExactly(
+                new Difference.Replaced(Town.V2, "us-east"), new Difference.Replaced(Town.V1, "ap-south, eu-west"));
     }
 
     @Test
