@@ -44,6 +44,15 @@ class Api:
 
         return self._in_turn(send, None)
 
+    def prepare(self, path: str, key: Key | None) -> None:
+        """Finds a region with a quorum for a change: a read passes a partitioned one sooner."""
+        try:
+            self.get(path)
+        except Unavailable as error:
+            if str(key) not in self._unsettled:
+                raise
+            raise _unknown(str(key), "\n" + str(error).partition("\n")[2]) from None
+
     def post(self, path: str, body: Json, key: Key | None) -> Json:
         chosen = key is not None
         key = str(key if chosen else uuid.uuid4())
@@ -116,10 +125,13 @@ class Api:
         if key is None:
             return Unavailable(f"no region can answer, and nothing was changed; see `althing status`{tried}")
         self._unsettled.add(key)
-        return OutcomeUnknown(
-            f"the change may have taken effect, or may yet. Repeat the call with key={key!r}, and it takes effect once{tried}",
-            key,
-        )
+        return _unknown(key, tried)
+
+
+def _unknown(key: str, tried: str) -> OutcomeUnknown:
+    return OutcomeUnknown(
+        f"the change may have taken effect, or may yet. Repeat the call with key={key!r}, and it takes effect once{tried}", key
+    )
 
 
 def _of_proxy(status: int) -> str:

@@ -93,8 +93,8 @@ class Client:
             lineage=_lineage(lineage or {}),
             metrics=_values.texts({} if metrics is None else metrics),
         )
-        # finds a region with a quorum: a partitioned one takes files that the others cannot fetch
-        self._api.get(path)
+        # a partitioned region takes files that the others cannot fetch
+        self._api.prepare(path, key)
         holders = {each: self._upload(each) for each in files}
         registered = version_of(self._api.post(path + "/versions", body, key))
         self._gather(holders)
@@ -192,8 +192,7 @@ class Client:
         """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
         path = f"/v1/models/{_segment(model)}"
         body = {**_values.texts(_given(version=version, to=to)), **_given(reason=reason, regions=_regions(regions))}
-        # a read passes a partitioned region sooner than a change does
-        self._api.get(path)
+        self._api.prepare(path, key)
         raw = self._api.post(path + "/rollback", body, key)
         done = Rollback(raw.get("version"), raw["regions"], raw.get("remaining", []), raw)
         if done.remaining:

@@ -89,6 +89,10 @@ def _content(source: object) -> Path | bytes:
 
 def _described(data: _onnx.Buffer, schema: Json | None) -> tuple[list[str], Json]:
     model = _onnx.Model(data)
+    for each in [*(schema or {}).get("inputs", []), *(schema or {}).get("outputs", [])]:
+        if isinstance(each, Mapping) and each.get("datatype") not in ("BF16", *_onnx.DATATYPES.values()):
+            known = ", ".join(_onnx.DATATYPES.values())
+            raise InvalidInput(f"'{each.get('name')}' has the datatype {each.get('datatype')!r}; write one of {known}")
     return model.weight_files(), schema or model.schema()
 
 

@@ -12,7 +12,7 @@ from ._records import Json
 
 Buffer = Union[bytes, mmap.mmap]
 
-_DATATYPES = {
+DATATYPES = {
     1: "FP32", 2: "UINT8", 3: "INT8", 4: "UINT16", 5: "INT16", 6: "INT32", 7: "INT64",
     8: "BYTES", 9: "BOOL", 10: "FP16", 11: "FP64", 12: "UINT32", 13: "UINT64",
 }  # fmt: skip
@@ -131,7 +131,7 @@ class Model:
         name, kind = value.text(1), value.one(2)
         if kind.one(4).one(1).all(5):
             return {"name": name, "datatype": "FP32", "shape": [-1, self._classes()]}
-        datatype = _DATATYPES.get(kind.one(1).number(1, 0))
+        datatype = DATATYPES.get(kind.one(1).number(1, 0))
         if datatype is None:
             raise InvalidInput(
                 f"the model's '{name}' is no tensor of numbers, booleans or texts, so the gateway cannot serve it;"

@@ -76,6 +76,8 @@ def _builtin(value: Any) -> Any:
     dtype = str(getattr(value, "dtype", "")) if hasattr(value, "tolist") else ""
     if getattr(value, "shape", None) == () and dtype.startswith(_LOSSY):
         return float(str(value)) if dtype.startswith("float") else str(value)
+    if dtype == "torch.float32" and value.shape == ():
+        return float(f"{value.tolist():.7g}") if value.tolist() % 1 else value.tolist()
     labels = list(value.keys()) if dtype and hasattr(value, "keys") else []
     if type(value) is dict or (labels != list(range(len(labels))) and len(set(labels)) == len(labels)):
         return {_builtin(name): _builtin(each) for name, each in dict(value).items()}

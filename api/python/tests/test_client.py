@@ -267,6 +267,11 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.OutcomeUnknown, client.create_model, self.model, key=self.model)
         file.write_text(json.dumps({"regions": [{**US, "api": self.nobody()}]}))
         self.assertRaises(althing.OutcomeUnknown, client.create_model, self.model, key=self.model)
+        self.assertRaises(althing.OutcomeUnknown, client.rollback, self.model, reason="bad", key=self.model)
+
+    def test_a_datatype_of_numpy_is_refused_before_the_name_is_used(self):
+        with self.assertRaisesRegex(althing.InvalidInput, "FP32"):
+            self.client.register(self.model, "v1", CLASSIFIER, schema={"inputs": [{"name": "x", "datatype": "float32"}]})
 
     def test_examples_for_which_callers_would_get_no_answer_are_refused(self):
         with self.assertRaisesRegex(althing.InvalidInput, "1 of 2 examples hold NaN"):

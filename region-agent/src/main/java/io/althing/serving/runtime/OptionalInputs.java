@@ -19,7 +19,8 @@ import java.util.Optional;
 final class OptionalInputs {
     private OptionalInputs() {}
 
-    /** Why they cannot, a clause. The model is asked only if a request is known that it answers. */
+    /** Why they cannot, a clause. The model is asked only if a request is known that it answers. An agent's model process gives
+    * none: a version that serves the callers who send all inputs must load again. */
     static Optional<String> fault(LoadedModel model, ModelSchema declared, Duration patience) {
         ModelSchema schema = model.schema().withOptionalOf(declared);
         List<TensorSpec> optional = schema.inputs().stream().filter(TensorSpec::optional).toList();
