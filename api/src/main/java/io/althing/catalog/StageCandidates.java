@@ -54,8 +54,14 @@ record StageCandidates(RegistryState state, String ofModel) {
                         .flatMap(own -> TableScan.keys(state, Table.VERSIONS, own, Optional.empty())));
     }
 
-    /** The keys are MODEL/STAGE/NUMBER/VERSION. A page that ends among a model's versions of another stage skips the rest of them. */
     private Stream<String> declared(Set<DeclaredStage> wanted) {
+        return Index.STAGES.complete(state)
+                ? wanted.stream().flatMap(stage -> Index.declared(state, stage, ofModel))
+                : scanned(wanted);
+    }
+
+    /** The keys are MODEL/STAGE/NUMBER/VERSION. A page that ends among a model's versions of another stage skips the rest of them. */
+    private Stream<String> scanned(Set<DeclaredStage> wanted) {
         Predicate<String> fits = key -> wanted.stream()
                 .anyMatch(stage -> key.startsWith(stage.name(), key.indexOf('/') + 1));
         return Stream.iterate(page(Optional.empty()), keys -> !keys.isEmpty(), keys -> {

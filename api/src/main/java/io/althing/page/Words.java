@@ -134,7 +134,7 @@ public final class Words {
             case Event.RolloutMoved e -> Optional.of("rollout " + of(e.state()) + because(e.why()));
             case Event.RegionAdvanced e -> Optional.of(e.region() + (e.promoted()
                     ? " promoted"
-                    : (e.phase() == RegionRollout.Phase.MONITORING ? ": all traffic, monitored at " : ": canary at ")
+                    : (e.phase() == RegionRollout.Phase.MONITORING ? ": monitored at " : ": canary at ")
                             + share(e.weightBasisPoints())));
             case Event.StepPassed e -> Optional.of(e.region() + " passed this step"
                     + (e.promotable() ? ", and promotion needs no more evidence" : "") + because(e.basis()));

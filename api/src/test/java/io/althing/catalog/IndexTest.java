@@ -8,6 +8,7 @@ import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
+import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Index;
 import io.althing.registry.Lineage;
@@ -92,14 +93,16 @@ class IndexTest {
             does(Town.OPERATOR, new CatalogCommand.DeleteVersion(DIGITS, version(i * 17), ""));
             assertThat(Index.complete(state)).isEqualTo(i > 1);
             if (i == 30) {
-                IntStream.rangeClosed(FeatureLevel.LINEAGE + 1, FeatureLevel.ORIGINS)
+                IntStream.rangeClosed(FeatureLevel.LINEAGE + 1, FeatureLevel.STAGES)
                         .forEach(level -> does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level)));
-                assertThat(state.all(Table.INDEX, "code/")).isEmpty();
+                assertThat(state.all(Table.INDEX, "stage/")).isEmpty();
             }
             does(Town.OPERATOR, new CatalogCommand.EditVersion(DIGITS, version(i * 17 + 1), Optional.of("new"), tags(0),
                     List.of()));
             does(Town.ADMIN, new CatalogCommand.Backdate(DIGITS, Optional.of(version(i * 17 + 2)),
                     Town.NOON.plusMillis(i * 5L), Town.NOON));
+            does(Town.OPERATOR,
+                    new CatalogCommand.DeclareStage(DIGITS, version(i * 17 + 3), DeclaredStage.STAGING, i == 20));
             does(Town.OPERATOR, new CatalogCommand.RenameVersion(DIGITS, version(i * 17 + 3), new VersionId("a" + i)));
             var model = new ModelName("m" + i);
             does(Town.OPERATOR, new CatalogCommand.AddModel(model, Optional.empty(), "", "olga", tags(i)));
@@ -200,6 +203,13 @@ class IndexTest {
     }
 
     @Test
+    void staged_versions_are_found_without_reading_the_others() {
+        var search = new VersionSearch(Optional.empty(), Optional.empty(), List.of(), Set.of(Stage.STAGED), List.of(),
+                List.of(), MadeOf.ANYTHING, Period.ALWAYS, Order.NEWEST_FIRST);
+        assertThat(sameFromFewRows(VERSIONS, rows -> search.page(rows, Optional.empty(), 50)).items()).hasSize(41);
+    }
+
+    @Test
     void models_are_listed_by_time_and_by_tag() {
         var tagged = new ModelSearch(Optional.empty(), Optional.empty(), List.of(Condition.onTag("set=a/1")),
                 Period.ALWAYS, Order.of("oldest"));
@@ -231,7 +241,7 @@ class IndexTest {
 
         assertThat(this.<List<ModelVersion>>sameFromFewRows(100, rows -> all.stream()
                 .filter(Retention.forgets(rows, rule, DIGITS, Town.NOON.plusSeconds(9)).negate()).toList()))
-                .hasSize(4 + 1);
+                .as("the newest, the requested and the last staged one").hasSize(4 + 1 + 1);
     }
 
     @Test

@@ -39,7 +39,7 @@ class NarrationTest {
     void a_region_that_takes_a_step_says_what_users_get() throws Exception {
         assertThat(said("region-advanced", advanced(500, Phase.CANARY))).contains("us-east: canary at 5 %");
         assertThat(said("region-advanced", advanced(9_800, Phase.MONITORING)))
-                .contains("us-east: all traffic, monitored at 98 %");
+                .contains("us-east: monitored at 98 %");
         assertThat(said("region-advanced", advanced(10_000, Phase.PROMOTED))).contains("us-east promoted");
     }
 

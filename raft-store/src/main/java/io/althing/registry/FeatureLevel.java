@@ -159,7 +159,10 @@ public final class FeatureLevel {
     * Lifting a freeze for {@code *} ends it. */
     public static final int ORIGINS = 26;
 
-    private static final int OF_BUILD = Math.max(ORIGINS, CommandRules.newest(Command.class));
+    /** From this level on, the {@link Index} lists versions by declared stage, and refusals tell a monitored version from a stable one. */
+    public static final int STAGES = 27;
+
+    private static final int OF_BUILD = Math.max(STAGES, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

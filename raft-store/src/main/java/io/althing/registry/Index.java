@@ -24,7 +24,11 @@ public final class Index {
     public static final Part ORIGINS = new Part("origins", FeatureLevel.ORIGINS,
             List.of(Table.ROLLOUTS, Table.VERSIONS),
             row -> row instanceof Rollout rollout ? List.of(rolloutOf(rollout.model())) : origins((ModelVersion) row));
-    public static final List<Part> PARTS = List.of(CATALOG, ORIGINS);
+    public static final Part STAGES = new Part("stages", FeatureLevel.STAGES, List.of(Table.VERSION_DETAILS),
+            row -> row instanceof VersionDetails version && version.stage() != DeclaredStage.NONE
+                    ? List.of(inStage(version.stage()))
+                    : List.of());
+    public static final List<Part> PARTS = List.of(CATALOG, ORIGINS, STAGES);
 
     /** Git's shortest abbreviation; commits that begin alike share a list. */
     private static final Pattern COMMIT_START = Pattern.compile("^[0-9A-Za-z]{4}");
@@ -169,6 +173,17 @@ public final class Index {
                 ? TableScan.of(state, Table.INDEX, rolloutOf(model))
                         .flatMap(entry -> state.get(Table.ROLLOUTS, entry.key()).stream())
                 : TableScan.of(state, Table.ROLLOUTS, "").filter(rollout -> rollout.model().equals(model));
+    }
+
+    /** The keys of the versions under a prefix that have a stage other than none. It needs the part {@link #STAGES}. */
+    public static Stream<String> declared(RegistryState state, DeclaredStage stage, String prefix) {
+        String list = inStage(stage);
+        return TableScan.keys(state, Table.INDEX, list + prefix, Optional.empty())
+                .map(key -> key.substring(list.length()));
+    }
+
+    private static String inStage(DeclaredStage stage) {
+        return "stage/" + stage.name() + "/";
     }
 
     private static String rolloutOf(ModelName model) {

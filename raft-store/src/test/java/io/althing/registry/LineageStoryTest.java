@@ -176,6 +176,15 @@ public class LineageStoryTest {
     }
 
     @Test
+    void whoever_needs_a_monitored_component_is_told_to_wait_for_it() {
+        town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 60_000)), policy -> policy);
+        String wait = "althing rollout watch " + town.live(V2) + " --until-monitored";
+        ranker(V2);
+        assertThat(town.refused(OPERATOR, rollout(RANKER, V1)).detail()).endsWith(wait).doesNotContain("rollout start");
+        assertThat(town.refused(OPERATOR, rollout(DIGITS, V2)).detail()).endsWith(wait);
+    }
+
+    @Test
     void a_segment_keeps_no_micro_version_that_its_main_model_has_skipped() {
         town = Town.serving(0);
         TownSegment pro = TownSegment.created(town, "pro");

@@ -3,6 +3,7 @@ package io.althing.registry.rules;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Dependency;
 import io.althing.registry.Dependents;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,20 +106,33 @@ public final class Dependencies {
                 version.lineage().allFeatures().stream()
                         .flatMap(features -> lack(regions, region -> FeatureSets.served(state, features, region),
                                 "the feature set " + features + ", which is not served in ",
-                                ". Once the feature store serves it there: althing features serve " + features)),
+                                without -> ". Once the feature store serves it there: althing features serve "
+                                        + features + " " + TokenDecisions.option(without))),
                 version.lineage().allComponents().stream().map(Dependency::ref).flatMap(component -> lack(regions,
                         region -> stable(state, component, region),
                         "the component " + component.model() + " " + component.version()
                                 + ", which is not the stable version of most users in ",
-                        ". To serve it there: althing rollout start " + component.model() + " " + component.version())))
+                        without -> remedy(state, component, without))))
                 .map(what -> version.model() + " " + version.version() + " needs " + what);
     }
 
-    private static Stream<String> lack(List<Region> regions, Predicate<Region> has, String what, String remedy) {
+    private static Stream<String> lack(List<Region> regions, Predicate<Region> has, String what,
+            Function<List<Region>, String> remedy) {
         List<Region> without = regions.stream().filter(has.negate()).toList();
         return without.isEmpty()
                 ? Stream.empty()
-                : Stream.of(what + RolloutEnd.names(without) + remedy + " " + TokenDecisions.option(without));
+                : Stream.of(what + RolloutEnd.names(without) + remedy.apply(without));
+    }
+
+    /** Another rollout would be refused while the component's own runs, or would end its monitoring. */
+    private static String remedy(RegistryState state, VersionRef component, List<Region> without) {
+        return Rollbacks.running(state, component.model())
+                .filter(rollout -> FeatureLevel.agreed(state) >= FeatureLevel.STAGES
+                        && rollout.version().equals(component.version()))
+                .map(rollout -> ". First wait for the end of its rollout: althing rollout watch " + rollout.id()
+                        + " --until-monitored")
+                .orElseGet(() -> ". To serve it there: althing rollout start " + component.model() + " "
+                        + component.version() + " " + TokenDecisions.option(without));
     }
 
     /** Whether the version is the stable one of at least half of the users by the region's target, and has users by its last report. */

@@ -271,7 +271,9 @@ public final class RolloutEnd {
             return rollout.state() == Rollout.State.MONITORING
                     ? List.of()
                     : moved(rollout, Rollout.State.MONITORING, rollout.version()
-                            + " has all traffic; regions go on comparing it with the version before");
+                            + " has all traffic"
+                            + (FeatureLevel.agreed(state) >= FeatureLevel.STAGES ? " but any holdback" : "")
+                            + "; regions go on comparing it with the version before");
         }
         List<Region> silent = unconfirmed(state, rollout).stream()
                 .filter(r -> back.stream().noneMatch(p -> p.region().equals(r))).toList();

@@ -88,7 +88,7 @@ final class RolloutRequests {
                 .filter(t -> t.stable().isPresent()).toList();
         Rollout.Kind kind = served.isEmpty() ? Rollout.Kind.INITIAL : Rollout.Kind.CANARY;
         return refusal(next, command, version, kind)
-                .or(() -> alreadyServed(command, scope, served))
+                .or(() -> alreadyServed(context, command, scope, served))
                 .or(() -> Segments.unfit(next.state(), version, scope, command.reason()))
                 .or(() -> next.follows(FeatureLevel.CATALOG)
                         ? served.stream().flatMap(target -> breaking(next.state(), version, target).stream())
@@ -232,13 +232,19 @@ final class RolloutRequests {
         return missing.isEmpty() ? "; they are voting" : ": " + String.join("; ", missing);
     }
 
-    private static Optional<Outcome> alreadyServed(Command.RequestRollout command, List<Region> scope,
+    private static Optional<Outcome> alreadyServed(DecisionContext context, Command.RequestRollout command,
+            List<Region> scope,
             List<ServingTarget> served) {
         boolean everywhere = served.size() == scope.size()
                 && served.stream().allMatch(t -> t.stable().filter(command.version()::equals).isPresent());
+        String monitored = Rollbacks.running(context.state(), command.model())
+                .filter(rollout -> context.follows(FeatureLevel.STAGES) && rollout.version().equals(command.version()))
+                .map(rollout -> ", or will be when its monitoring ends: althing rollout watch " + rollout.id()
+                        + " --until-monitored")
+                .orElse("");
         return everywhere
                 ? Optional.of(DecisionContext.notNow("already-serving",
-                        "version '" + command.version() + "' is the stable one in " + scope + " already"))
+                        "version '" + command.version() + "' is the stable one in " + scope + " already" + monitored))
                 : Optional.empty();
     }
 
