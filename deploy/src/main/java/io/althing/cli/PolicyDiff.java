@@ -69,7 +69,8 @@ record PolicyDiff(List<Change> changes, @JsonIgnore List<Change> written, List<O
             String of = policy.region().value();
             List<Change> stored = changes(of, RegionPolicy.class, now, policy);
             if (changes.addAll(stored)) {
-                written.addAll(written(of, WrittenPolicy.fields(now), WrittenPolicy.fields(policy), stored));
+                written.addAll(
+                        written(of, WrittenPolicy.fields(now, policy), WrittenPolicy.fields(policy, now), stored));
                 objections.addAll(Objection.to(policy, voting));
             }
         }

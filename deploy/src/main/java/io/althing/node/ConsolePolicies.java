@@ -36,7 +36,7 @@ public final class ConsolePolicies implements PolicyLanguage {
 
     @Override
     public List<FieldChange> changes(RegionPolicy before, RegionPolicy after) {
-        return changes(WrittenPolicy.fields(before), WrittenPolicy.fields(after));
+        return changes(WrittenPolicy.fields(before, after), WrittenPolicy.fields(after, before));
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.althing.console.PolicyLanguage.Reading;
 import io.althing.page.FieldChange;
 import io.althing.registry.GlobalPolicy;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The console of an installed node speaks of policies as their files do. */
@@ -25,6 +27,29 @@ class ConsolePoliciesTest {
 
     private GlobalPolicy policy(String bakeTime) {
         return ((Reading.ForAll) read(bakeTime)).policy();
+    }
+
+    private Reading.ForRegion forModels(String... names) {
+        String head = "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west, owner: olga}\nspec:\n  strategy: {allAtOnce: {}}\n"
+                + "  analysis: {metrics: [{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 2}}]}\n";
+        return (Reading.ForRegion) language
+                .read(Stream.of(names).map(name -> "---\n" + head + "  selector: {models: [" + name + "]}\n")
+                        .collect(Collectors.joining("", head, "")).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void deleting_a_policy_changes_no_value_of_those_after_it() {
+        assertThat(language.changes(forModels("a", "b", "c").policy(), forModels("b", "c").policy()))
+                .filteredOn(change -> !change.field().startsWith("forModels[a]."))
+                .containsExactly(new FieldChange("forModels", "a; b; c", "b; c"));
+        assertThat(language.changes(forModels("a", "b").policy(), forModels("x", "b").policy()))
+                .containsExactly(new FieldChange("forModels[0].spec.selector.models", "[a]", "[x]"));
+    }
+
+    @Test
+    void each_policy_has_its_own_warnings() {
+        String doubt = forModels().doubts().getFirst();
+        assertThat(forModels("a").doubts()).contains(doubt, "in the policy for a: " + doubt);
     }
 
     @Test

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a region's file may say, but most likely does not mean. */
@@ -31,27 +32,30 @@ public final class PolicyDoubts {
 
     /** A sentence for each, with what to write instead. */
     public static List<String> of(RegionPolicy file) {
-        List<RegionPolicy> policies = Stream.concat(Stream.of(file), file.forModels().stream()).toList();
-        Stream<String> required = policies.stream().flatMap(policy -> policy.validation().stream())
-                .flatMap(validation -> validation.require().stream()).flatMap(PolicyDoubts::wrongWay);
-        Stream<String> metrics = policies.stream()
-                .flatMap(policy -> policy.analysis().metrics().stream().flatMap(rule -> Stream
-                        .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule),
-                                beyondCap(rule), withinCap(rule), mistakes(rule), tooLate(policy, rule),
-                                lossAsRatio(rule), onlyCopies(policy, rule))
-                        .flatMap(Function.identity())));
-        Stream<String> overrides = policies.stream().flatMap(policy -> policy.testers().stream())
-                .flatMap(PolicyDoubts::unsendable);
-        Stream<String> windows = policies.stream().map(policy -> policy.gates().windows())
-                .filter(PolicyDoubts::neverOpen)
-                .map(closed -> "gates.windows allow no step within a year, so every rollout waits for"
-                        + " `rollout promote --reason`; shorten a deny window, or move an allow window");
-        Stream<String> intervals = policies.stream().map(RegionPolicy::analysis).flatMap(PolicyDoubts::tooRare);
-        return Stream.of(required, metrics, intervals, overrides, windows,
-                policies.stream().flatMap(PolicyDoubts::withoutCanary),
-                policies.stream().flatMap(PolicyDoubts::unwatched),
+        return Stream.of(ofOne(file), file.forModels().stream().flatMap(policy -> ofOne(policy)
+                .map(doubt -> "in the policy for " + selected(policy.selector()) + ": " + doubt)),
                 twice(file, "models", RegionPolicy.Selector::models),
                 twice(file, "tags", RegionPolicy.Selector::tags)).flatMap(Function.identity()).distinct().toList();
+    }
+
+    private static String selected(RegionPolicy.Selector selector) {
+        return Stream.concat(selector.models().stream(), selector.tags().stream()).collect(Collectors.joining(", "));
+    }
+
+    private static Stream<String> ofOne(RegionPolicy policy) {
+        Stream<String> required = policy.validation().stream().flatMap(validation -> validation.require().stream())
+                .flatMap(PolicyDoubts::wrongWay);
+        Stream<String> metrics = policy.analysis().metrics().stream().flatMap(rule -> Stream
+                .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule), beyondCap(rule),
+                        withinCap(rule), mistakes(rule), tooLate(policy, rule), lossAsRatio(rule),
+                        onlyCopies(policy, rule))
+                .flatMap(Function.identity()));
+        Stream<String> windows = Stream.of(policy.gates().windows()).filter(PolicyDoubts::neverOpen)
+                .map(closed -> "gates.windows allow no step within a year, so every rollout waits for"
+                        + " `rollout promote --reason`; shorten a deny window, or move an allow window");
+        return Stream.of(required, metrics, tooRare(policy.analysis()),
+                policy.testers().stream().flatMap(PolicyDoubts::unsendable), windows, withoutCanary(policy),
+                unwatched(policy)).flatMap(Function.identity());
     }
 
     /** False also if it takes too many windows to tell. */

@@ -11,8 +11,11 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** From the registry's record back to the fields of a file, with each value in one spelling. */
 public final class WrittenPolicy {
@@ -20,30 +23,55 @@ public final class WrittenPolicy {
 
     private WrittenPolicy() {}
 
-    /** Values by their paths, as {@code --effective} names them. */
-    public static SortedMap<String, String> fields(RegionPolicy policy) {
+    /**
+     * Values by their paths, as {@code --effective} names them.
+     *
+     * @param other what it is compared with. If a metric or a policy has another place there, its list goes by names, and one more value tells their order
+     */
+    public static SortedMap<String, String> fields(RegionPolicy policy, RegionPolicy other) {
         SortedMap<String, String> all = new TreeMap<>();
-        flatten("", tree(policy), all);
-        for (int i = 0; i < policy.forModels().size(); i++) {
-            flatten(Paths.item("forModels", i), tree(policy.forModels().get(i)), all);
-        }
+        flatten("", whole(policy), whole(other), all);
         return all;
     }
 
     /** Values by their paths. */
     public static SortedMap<String, String> fields(GlobalPolicy policy) {
         SortedMap<String, String> all = new TreeMap<>();
-        flatten("", tree(policy), all);
+        flatten("", tree(policy), JSON.missingNode(), all);
         return all;
     }
 
-    private static void flatten(String path, JsonNode node, SortedMap<String, String> into) {
+    private static ObjectNode whole(RegionPolicy policy) {
+        ObjectNode file = tree(policy);
+        policy.forModels().forEach(each -> file.withArrayProperty("forModels").add(tree(each)));
+        return file;
+    }
+
+    private static List<String> names(JsonNode list) {
+        return list.valueStream().map(item -> item.path("name").asText(item.at("/spec/selector").valueStream()
+                .flatMap(JsonNode::valueStream).map(JsonNode::asText).collect(Collectors.joining(",")))).toList();
+    }
+
+    private static void flattenList(String path, JsonNode list, JsonNode other, SortedMap<String, String> into) {
+        List<String> own = names(list);
+        List<String> others = names(other);
+        boolean moved = Stream.of(own, others).allMatch(names -> Set.copyOf(names).size() == names.size())
+                && own.stream().anyMatch(name -> others.contains(name) && others.indexOf(name) != own.indexOf(name));
+        if (moved) {
+            into.put(path, String.join("; ", own));
+        }
+        for (int i = 0; i < list.size(); i++) {
+            flatten(moved ? path + "[" + own.get(i) + "]" : Paths.item(path, i), list.get(i),
+                    other.path(moved ? others.indexOf(own.get(i)) : i), into);
+        }
+    }
+
+    private static void flatten(String path, JsonNode node, JsonNode other, SortedMap<String, String> into) {
         if (node.isObject() && !node.isEmpty()) {
-            node.properties().forEach(field -> flatten(Paths.child(path, field.getKey()), field.getValue(), into));
+            node.properties().forEach(field -> flatten(Paths.child(path, field.getKey()), field.getValue(),
+                    other.path(field.getKey()), into));
         } else if (node.path(0).isObject()) {
-            for (int i = 0; i < node.size(); i++) {
-                flatten(Paths.item(path, i), node.get(i), into);
-            }
+            flattenList(path, node, other, into);
         } else if (node.isValueNode()) {
             into.put(path, node.isBigDecimal() ? node.decimalValue().toPlainString() : node.asText());
         } else {
