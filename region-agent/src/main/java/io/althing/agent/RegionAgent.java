@@ -178,7 +178,7 @@ public final class RegionAgent implements AutoCloseable {
         if (now.since(shownAt).compareTo(apart) >= 0) {
             shownAt = now.nanos();
             AgentStatus stands = statusNow(now);
-            parts.link().show(() -> StatusPage.json(stands));
+            parts.link().show(() -> StatusPage.forNode(stands));
         }
     }
 

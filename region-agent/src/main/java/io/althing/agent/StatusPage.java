@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.ArmCounts;
 import io.althing.serving.route.ActualWeights;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * An agent's status as JSON:
@@ -29,12 +31,22 @@ import java.util.Locale;
  */
 public final class StatusPage {
     private static final double LEAST_NATS = -1e9;
+    private static final int MOST_POINTS = 2000;
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private StatusPage() {}
 
     /** The page's text. */
     public static String json(AgentStatus status) {
+        return json(status, Integer.MAX_VALUE);
+    }
+
+    /** The page for the region's node, which takes 1 MiB: many analyses share the points of their charts. */
+    static String forNode(AgentStatus status) {
+        return json(status, Math.max(2, MOST_POINTS / Math.max(1, status.analyses().size())));
+    }
+
+    private static String json(AgentStatus status, int points) {
         ObjectNode page = JSON.createObjectNode();
         page.put("region", status.region().value()).put("at", status.at().toString()).put("index", status.index());
         status.member().ifPresent(member -> page.put("name", member.name()).put("role", word(member.role())));
@@ -50,7 +62,7 @@ public final class StatusPage {
         status.serving().forEach(actual -> serving(serving.addObject(), actual).put("requestsPerSecond",
                 status.traffic().getOrDefault(actual.model(), 0.0)));
         ArrayNode analyses = page.putArray("analyses");
-        status.analyses().forEach(analysis -> analysis(analyses.addObject(), analysis));
+        status.analyses().forEach(analysis -> analysis(analyses.addObject(), analysis, points));
         ArrayNode faults = page.putArray("policyFaults");
         status.policyFaults().forEach(faults::add);
         ArrayNode troubles = page.putArray("troubles");
@@ -71,7 +83,7 @@ public final class StatusPage {
         return node;
     }
 
-    private static void analysis(ObjectNode node, AgentStatus.Analysis analysis) {
+    private static void analysis(ObjectNode node, AgentStatus.Analysis analysis, int points) {
         AnalysisState state = analysis.state();
         node.put("model", state.model().value()).put("rollout", state.rollout().value()).put("step", state.step())
                 .put("weightBasisPoints", state.weightBasisPoints()).put("check", state.evidence().check())
@@ -80,7 +92,7 @@ public final class StatusPage {
                 .put("stepCanary", state.stepCanary()).put("stepStable", state.stepStable());
         node.putObject("counted").put("users", analysis.counted().users()).put("labels", analysis.counted().labels());
         ArrayNode path = node.putArray("path");
-        analysis.path().forEach(point -> path.addObject().put("check", point.check())
+        thinned(analysis.path(), points).forEach(point -> path.addObject().put("check", point.check())
                 .put("logRollback", finite(point.logRollback())).put("bound", point.bound())
                 .put("logPromote", finite(point.logPromote())));
         ArrayNode metrics = node.putArray("metrics");
@@ -95,6 +107,12 @@ public final class StatusPage {
                     .put("tooFewUsers", Signals.unsettled(metric)));
         }
         outlook(node, analysis.outlook());
+    }
+
+    private static List<AgentStatus.Point> thinned(List<AgentStatus.Point> path, int most) {
+        return path.size() <= most
+                ? path
+                : IntStream.range(0, most).mapToObj(i -> path.get(i * (path.size() - 1) / (most - 1))).toList();
     }
 
     private static String word(Enum<?> constant) {

@@ -12,10 +12,12 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +59,8 @@ class StatusPageTest {
         assertThat(page.at("/journal/waiting").asInt()).isZero();
         assertThat(page.at("/analyses/0/earlyWarning/advice").asText()).startsWith("not trained: 0 of 100");
 
+        requireRoomForManyAnalyses(status);
+
         var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         AgentMeters.register(meters, world.station(World.AP).agent::status);
         System.gc(); // a registry of meters holds weakly what it is not told to hold
@@ -67,6 +71,17 @@ class StatusPageTest {
         world.station(World.AP).router.hangs(Set.of(World.DIGITS), () -> {});
         world.passes(11_000);
         assertThat(meters.scrape()).containsPattern("althing_agent_troubles [1-9]");
+    }
+
+    private static void requireRoomForManyAnalyses(AgentStatus status) {
+        AgentStatus.Analysis one = status.analyses().getFirst();
+        var old = new AgentStatus.Analysis(one.state(), false,
+                LongStream.rangeClosed(1, 500)
+                        .mapToObj(check -> new AgentStatus.Point(check, Math.PI, Math.PI, Math.PI)).toList(),
+                one.metrics(), one.outlook(), one.counted());
+        var busy = new AgentStatus(status.region(), status.at(), status.link(), 1, status.journal(), List.of(),
+                Map.of(), Collections.nCopies(200, old), List.of(), List.of(), Optional.empty(), Optional.empty());
+        assertThat(StatusPage.forNode(busy)).hasSizeLessThan(1 << 20).contains("{\"check\":1,", "{\"check\":500,");
     }
 
     @Test

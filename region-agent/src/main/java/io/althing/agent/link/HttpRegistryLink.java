@@ -108,6 +108,11 @@ public final class HttpRegistryLink implements RegistryLink {
         var unused = node.send(request, NodeClient.Response::status).exceptionally(lost -> {
             LOG.debug("nobody saw how the agent stands", lost);
             return 0;
+        }).thenAccept(code -> {
+            if (code == 413) {
+                LOG.warn(
+                        "the agent's status is too large for its node, so the console lacks its analyses; monitor fewer rollouts at a time");
+            }
         });
     }
 
