@@ -8,7 +8,6 @@ import io.althing.registry.RolloutId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.StreamSupport;
 
 /**
  * What a region's agent says of a running analysis.
@@ -48,14 +47,12 @@ public record Figures(String region, String verdict, String reason, List<Metric>
 
     /** What the agents' pages say of the rollout. */
     static List<Figures> of(List<JsonNode> agents, RolloutId rollout) {
-        return agents.stream().flatMap(agent -> StreamSupport.stream(agent.path("analyses").spliterator(), false)
-                .filter(analysis -> analysis.path("rollout").asText().equals(rollout.value()))
-                .map(analysis -> of((agent.path("region").asText() + " " + agent.path("name").asText()).strip(),
-                        analysis)))
-                .toList();
+        return agents.stream().map(AgentNews::new)
+                .flatMap(agent -> agent.analyses(rollout).map(analysis -> of(agent, analysis))).toList();
     }
 
-    private static Figures of(String region, JsonNode analysis) {
+    private static Figures of(AgentNews agent, JsonNode analysis) {
+        String region = (agent.page().path("region").asText() + " " + agent.page().path("name").asText()).strip();
         List<Metric> metrics = new ArrayList<>();
         analysis.path("metrics").forEach(metric -> metrics.add(new Metric(metric.path("name").asText(),
                 Arm.of(metric, "canary"), Arm.of(metric, "stable"),
@@ -63,7 +60,9 @@ public record Figures(String region, String verdict, String reason, List<Metric>
                 difference(metric, true)
                         + (metric.path("difference").path("tooFewUsers").asBoolean() ? ", too few users to tell" : ""),
                 !metric.path("mode").asText().equals("dry-run"))));
-        return new Figures(region, analysis.path("verdict").asText().replace('-', ' '),
+        return new Figures(region,
+                agent.withoutCanary(analysis.path("model").asText())
+                        .orElse(analysis.path("verdict").asText().replace('-', ' ')),
                 analysis.path("reason").asText(), metrics, chart(analysis.path("path")));
     }
 

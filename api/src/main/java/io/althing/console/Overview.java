@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.page.Words;
 import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
@@ -70,7 +71,14 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
      * @param share of users who get its answers, in basis points; a bandit's ceiling
      * @param trouble what is wrong there; empty if all is well
      */
-    public record Serving(String model, String stable, String canary, int share, String trouble) {}
+    public record Serving(String model, String stable, String canary, int share, String trouble) {
+        private Serving with(List<AgentNews> agents) {
+            Stream<String> news = agents.stream().filter(agent -> !canary.isEmpty())
+                    .flatMap(agent -> agent.withoutCanary(model).stream());
+            return new Serving(model, stable, canary, share, Stream.concat(Stream.of(trouble), news)
+                    .filter(words -> !words.isEmpty()).collect(Collectors.joining("; ")));
+        }
+    }
 
     /** What the state says; the frame and what happened last come from elsewhere. */
     static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout layout, PastRollouts past) {
@@ -116,11 +124,30 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
     }
 
     Overview with(List<JsonNode> agents, List<StoryLine> happened) {
-        return new Overview(layout, needs, freezes, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
-                Stream.of(lane.health(), health(agents, lane.region())).filter(words -> !words.isEmpty())
-                        .collect(Collectors.joining("; ")),
-                lane.agents(), lane.serving())).toList(),
+        return new Overview(layout,
+                Stream.concat(needs.stream(), rollouts.stream().flatMap(journey -> withoutUsers(agents, journey)))
+                        .toList(),
+                freezes, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
+                        Stream.of(lane.health(), health(agents, lane.region())).filter(words -> !words.isEmpty())
+                                .collect(Collectors.joining("; ")),
+                        lane.agents(),
+                        lane.serving().stream().map(target -> target.with(news(agents, lane.region()))).toList()))
+                        .toList(),
                 rollouts, models, happened);
+    }
+
+    private static List<AgentNews> news(List<JsonNode> agents, String region) {
+        return agents.stream().filter(page -> page.path("region").asText().equals(region)).map(AgentNews::new).toList();
+    }
+
+    private static Stream<Need> withoutUsers(List<JsonNode> agents, Journey journey) {
+        Rollout rollout = journey.rollout();
+        return journey.parts().stream().filter(part -> {
+            List<AgentNews> own = news(agents, part.region().value());
+            return rollout.state() == Rollout.State.RUNNING && part.phase().equals(Words.of(RegionRollout.Phase.CANARY))
+                    && !own.isEmpty() && own.stream().allMatch(agent -> agent.lacksUsers(rollout.id()));
+        }).map(part -> new Need(rollout.model() + " " + rollout.version() + " waits for users in " + part.region()
+                + "; if none will come, take the region out", "/console/rollouts/" + rollout.id()));
     }
 
     private static String health(List<JsonNode> agents, String region) {

@@ -28,6 +28,10 @@ record Preview(RegistryState state, Actor reader) {
     private static final String REASON = "a preview";
 
     String abort(Rollout rollout) {
+        if (rollout.state() == Rollout.State.ROLLING_BACK) {
+            return "The rollback has begun and stands. This ends the rollout without waiting for its regions, and it will not escalate"
+                    + " if one does not confirm.";
+        }
         return !rollout.state().ended()
                 && outcome(new Command.AbortRollout(rollout.id(), REASON)) instanceof Outcome.Accepted accepted
                         ? targets(accepted).map(target -> target.region() + serves(target))

@@ -57,9 +57,9 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         Map<Optional<VersionId>, String> effects = new HashMap<>();
         served.forEach(
                 version -> effects.put(Optional.of(version), preview.rollback(model, Optional.of(version), present)));
-        if (!served.isEmpty()) {
-            effects.put(Optional.empty(), preview.rollback(model, Optional.empty(), present));
-        }
+        effects.put(Optional.empty(), served.isEmpty()
+                ? " As of now, no region is to serve this model. To name a version, press \"Quarantine\" beside it."
+                : preview.rollback(model, Optional.empty(), present));
         List<VersionId> bases = targets.stream().flatMap(target -> target.stable().stream())
                 .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version))
                         .flatMap(row -> row.lineage().base()).stream())

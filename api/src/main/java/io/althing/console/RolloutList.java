@@ -49,7 +49,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         rollouts = List.copyOf(rollouts);
     }
 
-    /** @param quarantine why the version of a rollout that succeeded is quarantined by now */
+    /** @param quarantine why the version of a rollout that succeeded or was aborted is quarantined by now */
     public record Line(Rollout rollout, Optional<String> quarantine) {}
 
     /** What one can filter by. A rollback goes through several states, and whoever looks for it should not have to know the last. */
@@ -163,7 +163,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private static Optional<String> quarantine(RegistryState state, Rollout rollout) {
-        return Standing.SUCCEEDED.states.contains(rollout.state())
+        return Standing.SUCCEEDED.states.contains(rollout.state()) || rollout.state() == State.ABORTED
                 ? state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                         .flatMap(ModelVersion::quarantine)
                 : Optional.empty();

@@ -109,7 +109,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                     new Action("Abort", path + "abort", operates, "reason", "{}", "stop"))
                     .filter(action -> !waivable.isEmpty() || !action.body().equals(WITHOUT_EVIDENCE)).toList();
             case ROLLING_BACK ->
-                List.of(new Action("End the watch", path + "abort", operates, "reason",
+                List.of(new Action("Stop waiting", path + "abort", operates, "reason",
                         "{}", ""));
             case MONITORING -> List.of(new Action("Switch back", path + "abort", operates, "reason", "{}",
                     "stop"));

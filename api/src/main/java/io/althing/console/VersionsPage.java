@@ -128,7 +128,8 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         }
     }
 
-    private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
+    private static final Pattern NUMBER = Pattern
+            .compile("[-+]?(\\d{1,20}(\\.\\d{0,30})?|\\.\\d{1,30})([eE][-+]?\\d{1,2})?");
 
     /** @param names of one version or two, as they were typed */
     static Optional<VersionsPage> of(RegistryState state, ModelName model, List<String> names, PageLayout layout) {

@@ -51,6 +51,13 @@ class PreviewTest {
     }
 
     @Test
+    void an_abort_during_a_rollback_says_that_it_ends_the_escalation() {
+        RolloutId id = town.live(Town.V2);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(RolloutPage.of(town.state(), id, FRAME).orElseThrow().onAbort()).contains("will not escalate");
+    }
+
+    @Test
     void the_watch_after_a_rollback_is_shown_and_the_next_rollout_is_warned_of_it() {
         RolloutId id = town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));

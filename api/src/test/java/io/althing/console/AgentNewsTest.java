@@ -1,0 +1,47 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The overview and the analyses while only an agent knows how its canary stands. */
+class AgentNewsTest {
+    private final Town town = Town.serving();
+    private final RolloutId id = town.rollout(Town.V2, Town.US);
+
+    AgentNewsTest() {
+        town.advance(id, Town.US);
+    }
+
+    private List<JsonNode> agent(boolean quorum, int users) throws Exception {
+        return List.of(new ObjectMapper().readTree("""
+                {"region": "us-east", "link": {"up": %s}, "serving": [{"model": "digits", "stable": "v1"}],
+                 "analyses": [{"model": "digits", "rollout": "%s", "verdict": "inconclusive", "stepStable": %d}]}
+                """.formatted(quorum, id, users)));
+    }
+
+    private Overview overview(List<JsonNode> agents) {
+        var layout = new PageLayout("Overview", "", Town.US, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts()).with(agents, List.of());
+    }
+
+    @Test
+    void a_partitioned_agents_rollback_is_shown() throws Exception {
+        assertThat(overview(agent(false, 9)).lanes().getLast().serving().getFirst().trouble())
+                .endsWith("its agent serves only v1 now");
+        assertThat(Figures.of(agent(false, 9), id).getFirst().verdict()).isEqualTo("its agent serves only v1 now");
+        assertThat(Figures.of(agent(true, 9), id).getFirst().verdict()).isEqualTo("inconclusive");
+    }
+
+    @Test
+    void a_region_without_users_needs_a_person() throws Exception {
+        assertThat(overview(agent(true, 0)).needs()).singleElement().asString().contains("waits for users in us-east");
+        assertThat(overview(agent(true, 9)).needs()).isEmpty();
+    }
+}
