@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 import time
 import uuid
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from typing import Union
 
 from . import _values
 from ._cluster import Cluster
-from ._errors import InvalidInput, NotFound, NotNow, OutcomeUnknown, Unavailable, refusal
+from ._errors import InvalidInput, NotFound, NotNow, NotPermitted, OutcomeUnknown, Unavailable, refusal
 from ._files import File
 from ._http import Answer, NotSent, Unanswered, Untrusted, exchange
 from ._records import Json
@@ -44,14 +45,15 @@ class Api:
 
         return self._in_turn(send, None)
 
-    def prepare(self, path: str, key: Key | None) -> None:
-        """Finds a region with a quorum for a change: a read passes a partitioned one sooner."""
+    @contextmanager
+    def before_change(self, key: Key | None) -> Iterator[None]:
+        """A failure of the requests that precede a change says nothing of an earlier try under its key."""
         try:
-            self.get(path)
-        except Unavailable as error:
+            yield
+        except (Unavailable, NotPermitted) as error:
             if str(key) not in self._unsettled:
                 raise
-            raise _unknown(str(key), "\n" + str(error).partition("\n")[2]) from None
+            raise _unknown(str(key), "\n" + (str(error).partition("\n")[2] or str(error))) from None
 
     def post(self, path: str, body: Json, key: Key | None) -> Json:
         chosen = key is not None
@@ -70,9 +72,8 @@ class Api:
     def upload(self, file: File) -> None:
         def send(api: str, _: bool) -> Answer:
             headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
-            with file.open() as body:
-                url = f"{api}/v1/artifacts/{file.digest}"
-                return exchange("PUT", url, headers, body, _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
+            url = f"{api}/v1/artifacts/{file.digest}"
+            return exchange("PUT", url, headers, file.blocks(), _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
 
         self._in_turn(send, None)
 
@@ -136,4 +137,6 @@ def _unknown(key: str, tried: str) -> OutcomeUnknown:
 
 def _of_proxy(status: int) -> str:
     remedy = "raise its limit on the size of requests" if status == 413 else "check the address in endpoints.json"
+    if status >= 500:
+        remedy = "check that it reaches the node"
     return f"another server, such as a proxy, answers with HTTP {status}; {remedy}"

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import math
 import os
 import re
@@ -93,9 +94,10 @@ class Client:
             lineage=_lineage(lineage or {}),
             metrics=_values.texts({} if metrics is None else metrics),
         )
-        # a partitioned region takes files that the others cannot fetch
-        self._api.prepare(path, key)
-        holders = {each: self._upload(each) for each in files}
+        with self._api.before_change(key):
+            # finds a region with a quorum: a partitioned one takes files that the others cannot fetch
+            self._api.get(path)
+            holders = {each: self._upload(each) for each in files}
         registered = version_of(self._api.post(path + "/versions", body, key))
         self._gather(holders)
         return self._ready(registered, math.inf if timeout is None else timeout) if wait else registered
@@ -141,9 +143,15 @@ class Client:
     def start_rollout(
         self, model: str, version: str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
     ) -> Rollout:
-        """Requests a rollout, by default to every region. Any `reason` overrides a version's quarantine."""
+        """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
         body = _given(model=model, version=_name(version), regions=_regions(regions), reason=reason)
-        return rollout_of(self._api.post("/v1/rollouts", body, key))
+        started = self._api.post("/v1/rollouts", body, key)
+        if regions is None:
+            with contextlib.suppress(AlthingError):
+                for each in self._api.get("/v1/regions")["items"]:
+                    if (each.get("absent") or each.get("paused")) and each["region"] not in started["scope"]:
+                        warnings.warn(f"{each['region']} is absent or on hold, so the rollout leaves it out", stacklevel=2)
+        return rollout_of(started)
 
     def rollout(self, rollout: Rollout | str) -> Rollout:
         """A rollout as it is now, with what each region waits for."""
@@ -192,7 +200,9 @@ class Client:
         """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
         path = f"/v1/models/{_segment(model)}"
         body = {**_values.texts(_given(version=version, to=to)), **_given(reason=reason, regions=_regions(regions))}
-        self._api.prepare(path, key)
+        with self._api.before_change(key):
+            # a read passes a partitioned region sooner than a change does
+            self._api.get(path)
         raw = self._api.post(path + "/rollback", body, key)
         done = Rollback(raw.get("version"), raw["regions"], raw.get("remaining", []), raw)
         if done.remaining:

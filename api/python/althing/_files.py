@@ -8,7 +8,7 @@ import json
 import math
 import mmap
 import os
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any, BinaryIO
 
@@ -19,7 +19,7 @@ from ._records import Json
 _EXAMPLES = "reference-answers.json"
 _LARGEST_EXAMPLES = 16 << 20
 _LARGEST = 4 << 30
-_BLOCK = 1 << 20
+_BLOCK = 1 << 18
 
 
 class File:
@@ -44,6 +44,15 @@ class File:
             return self._content.open("rb")
         except OSError as error:
             raise InvalidInput(f"{self._content} cannot be read: {error.strerror}") from None
+
+    def blocks(self) -> Iterator[bytes]:
+        left = self.size
+        with self.open() as stream:
+            while left and (block := stream.read(min(left, _BLOCK))):
+                left -= len(block)
+                yield block
+            if left or stream.read(1):
+                raise InvalidInput(f"{self.name} changed while it was sent; register it when it is written")
 
     def artifact(self) -> Json:
         return {"name": self.name, "format": self.format, "digest": self.digest, "size": self.size}
@@ -127,8 +136,44 @@ def of_examples(examples: Mapping[str, Any], schema: Json, format: str = "onnx")
     if len(data) > _LARGEST_EXAMPLES:
         raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")
     if format.lower() == "onnx":
-        _require_answers(json.loads(data))
+        sides = json.loads(data)
+        _require_fit(sides, schema)
+        _require_answers(sides)
     return File(_EXAMPLES, "json", data)
+
+
+def _require_fit(sides: Json, schema: Json) -> None:
+    for side, fault_of in (("inputs", _input_fault), ("outputs", _output_fault)):
+        for tensor in schema[side]:
+            for number, row in enumerate(sides[side].get(tensor["name"], []), 1):
+                values = _flat(row)
+                fault = "holds a dict; give its values as a list" if dict in map(type, values) else fault_of(tensor, values)
+                if fault:
+                    names = [each["name"] for each in schema[side]]
+                    raise InvalidInput(f"in example {number}, '{tensor['name']}' {fault}. The model's {side} are {names}")
+
+
+def _input_fault(tensor: Json, values: list[Any]) -> str | None:
+    shape = tensor.get("shape")
+    if shape and all(isinstance(n, int) and n > 0 for n in shape[1:]) and len(values) != math.prod(shape[1:]):
+        return f"has {len(values)} values, and the model reads {math.prod(shape[1:])}"
+    if tensor["datatype"] == "BYTES" and not all(isinstance(each, str) for each in values):
+        return "holds something other than a text; fill in missing cells"
+    if "INT" in tensor["datatype"] and _has_no_number(values):
+        return "lacks a whole number; fill in missing cells"
+    return None
+
+
+def _output_fault(tensor: Json, values: list[Any]) -> str | None:
+    """The shapes that files declare for outputs are often wrong."""
+    fractions = any(isinstance(each, float) and each % 1 > 0 for each in values)
+    if tensor["datatype"] in ("INT64", "BYTES") and len(values) > 1 and fractions:
+        return "holds fractions, and the model answers classes there; give outputs as a dict by name"
+    return None
+
+
+def _flat(row: Any) -> list[Any]:
+    return [value for each in row for value in _flat(each)] if isinstance(row, list) else [row]
 
 
 def _require_answers(sides: Json) -> None:

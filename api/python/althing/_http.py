@@ -7,16 +7,16 @@ import json
 import re
 import socket
 import ssl
+from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any, BinaryIO
+from typing import Any
 from urllib.parse import urlsplit
 
 from ._cluster import read_text
 from ._errors import InvalidInput
 
 _CONNECT_SECONDS = 5
-_BLOCK = 1 << 18
 # for the moment in which a file is replaced
 _last_authorities: dict[Path, str] = {}
 # ssl.VERIFY_X509_PARTIAL_CHAIN from Python 3.10 on: a listed intermediate is an authority, too
@@ -44,7 +44,7 @@ class Answer:
 
 
 def exchange(
-    method: str, url: str, headers: dict[str, str], body: bytes | BinaryIO | None, seconds: float, authorities: Path | None
+    method: str, url: str, headers: dict[str, str], body: bytes | Iterator[bytes] | None, seconds: float, authorities: Path | None
 ) -> Answer:
     """Follows no redirect, which would take the token elsewhere. `seconds` limits each silence, not the whole."""
     connection = _connect(url, authorities)
@@ -84,7 +84,7 @@ def _connect(url: str, authorities: Path | None) -> http.client.HTTPConnection:
         raise InvalidInput(f"{url} is no address; write https://HOST:PORT or http://HOST:PORT")
     try:
         if parts.scheme == "http":
-            plain = http.client.HTTPConnection(host, port or 80, _CONNECT_SECONDS, blocksize=_BLOCK)
+            plain = http.client.HTTPConnection(host, port or 80, _CONNECT_SECONDS)
             plain.connect()
             return plain
         node = _node(host, port or 443, authorities) if authorities else None
@@ -125,7 +125,7 @@ def _node(host: str, port: int, authorities: Path) -> http.client.HTTPConnection
 
 
 def _secure(host: str, port: int, context: ssl.SSLContext) -> http.client.HTTPConnection:
-    connection = http.client.HTTPSConnection(host, port, timeout=_CONNECT_SECONDS, context=context, blocksize=_BLOCK)
+    connection = http.client.HTTPSConnection(host, port, timeout=_CONNECT_SECONDS, context=context)
     try:
         connection.connect()
     except OSError:

@@ -269,6 +269,15 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.OutcomeUnknown, client.create_model, self.model, key=self.model)
         self.assertRaises(althing.OutcomeUnknown, client.rollback, self.model, reason="bad", key=self.model)
 
+    def test_examples_that_cannot_fit_the_model_are_refused(self):
+        for inputs, outputs, words in [
+            (ROWS, [[0.2, 0.8]] * 2, "answers classes"),
+            (ROWS, [{0: 1}] * 2, "holds a dict"),
+            ([row[1:] for row in ROWS], [0, 1], "the model reads"),
+        ]:
+            with self.assertRaisesRegex(althing.InvalidInput, words):
+                self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": inputs, "outputs": outputs})
+
     def test_a_datatype_of_numpy_is_refused_before_the_name_is_used(self):
         with self.assertRaisesRegex(althing.InvalidInput, "FP32"):
             self.client.register(self.model, "v1", CLASSIFIER, schema={"inputs": [{"name": "x", "datatype": "float32"}]})

@@ -333,7 +333,10 @@ public final class Examples {
             int width = tensor.size() / asked;
             if (width != expected.size()) {
                 return Optional.of("in example " + (row + 1) + " '" + output.getKey() + "' has " + width
-                        + " values, not " + expected.size());
+                        + " values, not " + expected.size()
+                        + (schema.outputs().size() > outputs.size()
+                                ? "; if these are another output's values, give them under its name"
+                                : ""));
             }
             for (int i = 0; i < width; i++) {
                 Object value = value(tensor, place * width + i);
