@@ -46,7 +46,7 @@ final class RolloutCommands {
                 "--file"}, paramLabel = "FILE", description = "what a file of the kind Rollout asks for, in place of MODEL and VERSION; a file starts one rollout, however often it is named; exit code 1 if that rollout has failed, or if one of its regions has ceased to serve the model since the version was registered")
         private Optional<Path> file = Optional.empty();
 
-        @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)")
+        @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region that is neither absent nor on hold)")
         private List<Region> regions = List.of();
 
         @Option(names = "--reason", defaultValue = "", description = "recorded; a quarantined version needs one, and any reason overrides the quarantine")
@@ -92,6 +92,9 @@ final class RolloutCommands {
         ApiClient operator = cluster.client("operator");
         JsonNode rollout = request.send(cluster, operator);
         QuarantineWarning.print(cluster, operator, rollout);
+        if (request.regions.isEmpty() && request.file.isEmpty()) {
+            warnOfIdle(cluster, operator);
+        }
         if (watch) {
             return watchStarted(cluster, operator, new RolloutId(rollout.path("id").asText()));
         }
@@ -99,6 +102,17 @@ final class RolloutCommands {
         return RolloutResult.failed(operator, rollout)
                 ? RolloutResult.failure(cluster, Views.text(rollout, "id"))
                 : ExitCode.OK;
+    }
+
+    private static void warnOfIdle(ClusterOptions cluster, ApiClient client) {
+        try {
+            client.need(ApiRequest.get("/v1/regions").briefly()).json().path("items").valueStream()
+                    .filter(ClusterPolicies::isIdle)
+                    .forEach(region -> cluster.progress("warning: " + Views.text(region, "region")
+                            + " is absent or on hold, so the rollout leaves it out"));
+        } catch (UserError unanswered) {
+            // the rollout is requested, and its output names its regions
+        }
     }
 
     /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */

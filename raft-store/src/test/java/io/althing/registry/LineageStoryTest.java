@@ -185,6 +185,16 @@ public class LineageStoryTest {
     }
 
     @Test
+    void a_components_rollout_that_leaves_regions_out_is_not_the_whole_remedy() {
+        town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 60_000)), policy -> policy);
+        ranker(V2);
+        town.promote(town.rollout(V2, EU), EU);
+        town.confirmAll();
+        assertThat(town.refused(OPERATOR, rollout(RANKER, V1)).detail()).containsSubsequence("rollout watch",
+                "rollout start digits v2 --regions ap-south,us-east");
+    }
+
+    @Test
     void a_segment_keeps_no_micro_version_that_its_main_model_has_skipped() {
         town = Town.serving(0);
         TownSegment pro = TownSegment.created(town, "pro");

@@ -9,6 +9,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -126,13 +127,24 @@ public final class Dependencies {
 
     /** Another rollout would be refused while the component's own runs, or would end its monitoring. */
     private static String remedy(RegistryState state, VersionRef component, List<Region> without) {
-        return Rollbacks.running(state, component.model())
+        String start = "althing rollout start " + component.model() + " " + component.version() + " ";
+        return Stream
+                .concat(Succession.beside(state, component.model()).stream(),
+                        Rollbacks.running(state, component.model()).stream())
                 .filter(rollout -> FeatureLevel.agreed(state) >= FeatureLevel.STAGES
                         && rollout.version().equals(component.version()))
-                .map(rollout -> ". First wait for the end of its rollout: althing rollout watch " + rollout.id()
-                        + " --until-monitored")
-                .orElseGet(() -> ". To serve it there: althing rollout start " + component.model() + " "
-                        + component.version() + " " + TokenDecisions.option(without));
+                .findFirst().map(rollout -> {
+                    List<Region> outside = without.stream()
+                            .filter(region -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
+                                    .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK).isEmpty())
+                            .toList();
+                    return ". First wait for the end of its rollout: althing rollout watch " + rollout.id()
+                            + " --until-monitored"
+                            + (outside.isEmpty()
+                                    ? ""
+                                    : ". That one leaves out " + RolloutEnd.names(outside) + ", so then: " + start
+                                            + TokenDecisions.option(outside));
+                }).orElseGet(() -> ". To serve it there: " + start + TokenDecisions.option(without));
     }
 
     /** Whether the version is the stable one of at least half of the users by the region's target, and has users by its last report. */
