@@ -25,6 +25,10 @@ final class LongWaits {
                     lines.put(wait.getKey() + " " + steps.get(wait.getKey()) + " "
                             + COUNTDOWN.matcher(detail).replaceAll(""), detail);
                 });
+        if (Views.text(whole.path("rollout"), "state").equals("rolled-back")
+                && whole.findValuesAsText("recovery").contains("watching")) {
+            lines.put("recovery", "waiting until the regions have seen whether their users recover");
+        }
         Set<String> before = told;
         told = Set.copyOf(lines.keySet());
         lines.keySet().removeAll(before);
