@@ -30,8 +30,14 @@ class ConsolePoliciesTest {
     }
 
     private Reading.ForRegion forModels(String... names) {
-        String head = "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west, owner: olga}\nspec:\n  strategy: {allAtOnce: {}}\n"
-                + "  analysis: {metrics: [{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 2}}]}\n";
+        String head = """
+                apiVersion: althing.io/v1
+                kind: RegionPolicy
+                metadata: {region: eu-west, owner: olga}
+                spec:
+                  strategy: {allAtOnce: {}}
+                  analysis: {metrics: [{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 2}}]}
+                """;
         return (Reading.ForRegion) language
                 .read(Stream.of(names).map(name -> "---\n" + head + "  selector: {models: [" + name + "]}\n")
                         .collect(Collectors.joining("", head, "")).getBytes(StandardCharsets.UTF_8));
