@@ -2,11 +2,28 @@ package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.RolloutId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What an agent's page tells and the registry does not know. */
 record AgentNews(JsonNode page) {
+    /** What the agent says is wrong; empty if all is well. */
+    static String health(JsonNode agent) {
+        List<String> troubles = new ArrayList<>();
+        if (!agent.path("link").path("up").asBoolean()) {
+            troubles.add("its agent has no quorum: " + agent.path("link").path("trouble").asText());
+        }
+        agent.path("troubles").forEach(trouble -> troubles.add(trouble.asText()));
+        JsonNode faults = agent.path("policyFaults");
+        if (!faults.isEmpty()) {
+            troubles.add("its policy file does not count: " + faults.path(0).asText()
+                    + (faults.size() > 1 ? " (and " + (faults.size() - 1) + " more)" : ""));
+        }
+        return String.join("; ", troubles);
+    }
+
     /** What the agent serves of a model that has no canary there, if it has no quorum and so cannot report a rollback. */
     Optional<String> withoutCanary(String model) {
         return page.path("serving").valueStream()
@@ -17,10 +34,10 @@ record AgentNews(JsonNode page) {
                 .findFirst();
     }
 
-    /** Whether the rollout's step is over its time and has had no user. Such a region does not pause the rollout. */
-    boolean lacksUsers(RolloutId rollout) {
-        return analyses(rollout).anyMatch(analysis -> analysis.path("verdict").asText().equals("inconclusive")
-                && analysis.path("stepCanary").asLong() + analysis.path("stepStable").asLong() == 0);
+    /** Whether the rollout's step has lasted so long without a user of one of the versions. Such a region does not pause the rollout. */
+    boolean lacksUsers(RolloutId rollout, long millis) {
+        return analyses(rollout).anyMatch(analysis -> analysis.path("stepMillis").asLong() >= millis
+                && Math.min(analysis.path("stepCanary").asLong(), analysis.path("stepStable").asLong()) == 0);
     }
 
     Stream<JsonNode> analyses(RolloutId rollout) {

@@ -149,7 +149,7 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
         for (JsonNode page : agents.stream().filter(page -> page.path("region").asText().equals(name)).toList()) {
             String agent = page.path("name").asText("agent");
             all.put(agent, new Agent(Optional.ofNullable(all.get(agent)).map(Agent::name).orElse(agent), false,
-                    Optional.of(Instant.parse(page.path("at").asText())), Overview.health(page)));
+                    Optional.of(Instant.parse(page.path("at").asText())), AgentNews.health(page)));
         }
         return new Place(name,
                 region.paused()

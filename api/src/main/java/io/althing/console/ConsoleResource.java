@@ -180,7 +180,7 @@ public final class ConsoleResource implements Resource {
 
     private RolloutPage told(RolloutPage page) {
         Rollout rollout = page.journey().rollout();
-        List<Figures> figures = Figures.of(agents.everywhere(), rollout.id());
+        List<Figures> figures = Figures.of(agents.everywhere(), page.journey());
         List<LogEntry> story;
         try {
             story = history.story(rollout);

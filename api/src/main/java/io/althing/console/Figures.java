@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.page.Axes;
 import io.althing.page.Svg;
 import io.althing.page.Words;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RolloutId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * What a region's agent says of a running analysis.
@@ -16,6 +19,9 @@ import java.util.Locale;
  * @param chart the evidence of harm check by check beside its bound, as SVG
  */
 public record Figures(String region, String verdict, String reason, List<Metric> metrics, String chart) {
+    /** A multiple beyond this comes from the last bucket of a histogram, and is no measurement. */
+    private static final double UNBOUNDED = 10_000;
+
     public Figures {
         metrics = List.copyOf(metrics);
     }
@@ -49,6 +55,16 @@ public record Figures(String region, String verdict, String reason, List<Metric>
     static List<Figures> of(List<JsonNode> agents, RolloutId rollout) {
         return agents.stream().map(AgentNews::new)
                 .flatMap(agent -> agent.analyses(rollout).map(analysis -> of(agent, analysis))).toList();
+    }
+
+    /** The same, and a word for each region that has the canary and a silent agent. */
+    static List<Figures> of(List<JsonNode> agents, Journey journey) {
+        Set<String> analysed = Set.of(Words.of(RegionRollout.Phase.CANARY), Words.of(RegionRollout.Phase.MONITORING));
+        Stream<Figures> silent = journey.parts().stream().filter(part -> analysed.contains(part.phase()))
+                .map(part -> part.region().value())
+                .filter(region -> agents.stream().noneMatch(page -> page.path("region").asText().equals(region)))
+                .map(region -> new Figures(region, "unknown", "its agent was not heard of late", List.of(), ""));
+        return Stream.concat(of(agents, journey.rollout().id()).stream(), silent).toList();
     }
 
     private static Figures of(AgentNews agent, JsonNode analysis) {
@@ -85,7 +101,8 @@ public record Figures(String region, String verdict, String reason, List<Metric>
                         : judged("%." + Math.max(2, digits) + "f points", percent * Math.clamp(estimate, -1, 1));
             }
             case "quantile" -> range
-                    ? String.format(Locale.ROOT, "%.2f to %.2f", low, high)
+                    ? String.format(Locale.ROOT, "%.2f ", low)
+                            + (high > UNBOUNDED ? "or more" : String.format(Locale.ROOT, "to %.2f", high))
                     : String.format(Locale.ROOT, "× %.2f", estimate);
             default -> range
                     ? String.format(Locale.ROOT, "%+.3g to %+.3g", low, high)

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A rollout's way through the regions. */
 public record Journey(Rollout rollout, List<Part> parts) {
@@ -31,8 +32,9 @@ public record Journey(Rollout rollout, List<Part> parts) {
      *
      * @param share of the users, in basis points; 0 at a step that gives none or no fixed one
      * @param waits what the next step waits for, or why the region is where it is
-     */
-    public record Part(Region region, String phase, int share, List<Step> steps, String waits) {
+    * @param patience the policy's maxDuration in milliseconds, while the region has yet to pass a canary's step
+    */
+    public record Part(Region region, String phase, int share, List<Step> steps, String waits, OptionalLong patience) {
         public Part {
             steps = List.copyOf(steps);
         }
@@ -65,7 +67,10 @@ public record Journey(Rollout rollout, List<Part> parts) {
         boolean never = part.phase() == RegionRollout.Phase.WAITING && rollout.state().ended();
         return new Part(part.region(), never ? "not begun" : Words.of(part.phase()),
                 fixed ? part.weightBasisPoints() : 0, steps(policy, part, rollout.version()),
-                quarantine(state, rollout, part) + waits);
+                quarantine(state, rollout, part) + waits,
+                part.phase() == RegionRollout.Phase.CANARY && part.passed() < part.step()
+                        ? OptionalLong.of(policy.analysis().maxDurationMillis())
+                        : OptionalLong.empty());
     }
 
     /** The reason of the request has overridden it, perhaps unknowingly: whoever approves must know. */

@@ -1,7 +1,6 @@
 package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.page.Words;
 import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
@@ -17,6 +16,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -111,7 +111,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 .forEach(target -> need(state, target, past).ifPresent(needs::add));
         state.all(Table.TARGETS, "").forEach(target -> Dependencies.unmet(state, target)
                 .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
-        Index.Versions.QUARANTINED.models(state)
+        Index.Versions.QUARANTINED.models(state).flatMap(
+                model -> Stream.concat(Stream.of(model), Segment.of(state, model).stream().map(Segment::servedBy)))
                 .flatMap(model -> state.all(Table.ALIASES, model + "/").stream())
                 .forEach(alias -> need(state, alias).ifPresent(needs::add));
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
@@ -144,10 +145,12 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         Rollout rollout = journey.rollout();
         return journey.parts().stream().filter(part -> {
             List<AgentNews> own = news(agents, part.region().value());
-            return rollout.state() == Rollout.State.RUNNING && part.phase().equals(Words.of(RegionRollout.Phase.CANARY))
-                    && !own.isEmpty() && own.stream().allMatch(agent -> agent.lacksUsers(rollout.id()));
+            return rollout.state() == Rollout.State.RUNNING && part.patience().isPresent()
+                    && !own.isEmpty()
+                    && own.stream().allMatch(agent -> agent.lacksUsers(rollout.id(), part.patience().getAsLong()));
         }).map(part -> new Need(rollout.model() + " " + rollout.version() + " waits for users in " + part.region()
-                + "; if none will come, take the region out", "/console/rollouts/" + rollout.id()));
+                + ": one of the versions has had none in this step. If too few come for its share, take the region out, or abort and use other steps",
+                "/console/rollouts/" + rollout.id()));
     }
 
     private static String health(List<JsonNode> agents, String region) {
@@ -155,28 +158,14 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         if (own.isEmpty()) {
             return "its agent was not heard of late";
         }
-        return own.stream().filter(page -> !health(page).isEmpty())
-                .map(page -> (page.has("name") ? page.path("name").asText() + ": " : "") + health(page))
+        return own.stream().filter(page -> !AgentNews.health(page).isEmpty())
+                .map(page -> (page.has("name") ? page.path("name").asText() + ": " : "") + AgentNews.health(page))
                 .collect(Collectors.joining("; "));
     }
 
     private static String roles(RegionAgents agents) {
         return agents.members().stream().map(member -> member.report().name() + " (" + agents.role(member) + ")")
                 .collect(Collectors.joining(", "));
-    }
-
-    static String health(JsonNode agent) {
-        JsonNode link = agent.path("link");
-        List<String> troubles = new ArrayList<>();
-        agent.path("troubles").forEach(trouble -> troubles.add(trouble.asText()));
-        JsonNode faults = agent.path("policyFaults");
-        if (!faults.isEmpty()) {
-            troubles.add("its policy file does not count: " + faults.path(0).asText()
-                    + (faults.size() > 1 ? " (and " + (faults.size() - 1) + " more)" : ""));
-        }
-        return link.path("up").asBoolean()
-                ? String.join("; ", troubles)
-                : "its agent has no quorum: " + link.path("trouble").asText();
     }
 
     private static Lane lane(RegistryState state, RegionRecord region, Optional<NodeId> leader,
@@ -235,12 +224,15 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
     /** Whoever sets an alias after the quarantine means it. A rename gives both the same revision. */
     private static Optional<Need> need(RegistryState state, Alias alias) {
         return state.get(Table.VERSIONS, Table.key(alias.model(), alias.version()))
-                .filter(version -> version.quarantine().isPresent() && alias.revision() <= version.revision())
+                .filter(version -> version.quarantine().isPresent()
+                        ? alias.revision() <= version.revision()
+                        : Segments.quarantine(state, version).isPresent())
                 .map(version -> new Need("the alias " + alias.name() + " still points to " + alias.model() + " "
                         + alias.version() + ", which is quarantined. "
                         + (GovernedAlias.of(state, alias.model()).equals(Optional.of(alias.name()))
                                 ? "It moves when another version is rolled out"
-                                : "To move or keep it: althing alias set " + alias.model() + " " + alias.name()
+                                : "To move " + (version.quarantine().isPresent() ? "or keep " : "")
+                                        + "it: althing alias set " + alias.model() + " " + alias.name()
                                         + " VERSION"),
                         "/console/models/" + alias.model()));
     }

@@ -20,10 +20,15 @@ class AgentNewsTest {
     }
 
     private List<JsonNode> agent(boolean quorum, int users) throws Exception {
+        return agent(quorum, users, Long.MAX_VALUE);
+    }
+
+    private List<JsonNode> agent(boolean quorum, int users, long stepMillis) throws Exception {
         return List.of(new ObjectMapper().readTree("""
                 {"region": "us-east", "link": {"up": %s}, "serving": [{"model": "digits", "stable": "v1"}],
-                 "analyses": [{"model": "digits", "rollout": "%s", "verdict": "inconclusive", "stepStable": %d}]}
-                """.formatted(quorum, id, users)));
+                 "analyses": [{"model": "digits", "rollout": "%s", "verdict": "inconclusive", "stepStable": 9,
+                               "stepCanary": %d, "stepMillis": %d}]}
+                """.formatted(quorum, id, users, stepMillis)));
     }
 
     private Overview overview(List<JsonNode> agents) {
@@ -43,5 +48,12 @@ class AgentNewsTest {
     void a_region_without_users_needs_a_person() throws Exception {
         assertThat(overview(agent(true, 0)).needs()).singleElement().asString().contains("waits for users in us-east");
         assertThat(overview(agent(true, 9)).needs()).isEmpty();
+        assertThat(overview(agent(true, 0, 1000)).needs()).isEmpty();
+    }
+
+    @Test
+    void a_silent_agent_is_named_in_place_of_its_analysis() {
+        assertThat(Figures.of(List.of(), overview(List.of()).rollouts().getFirst())).singleElement().asString()
+                .contains("us-east", "not heard");
     }
 }

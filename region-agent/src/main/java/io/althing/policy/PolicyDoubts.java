@@ -39,7 +39,8 @@ public final class PolicyDoubts {
     }
 
     private static String selected(RegionPolicy.Selector selector) {
-        return Stream.concat(selector.models().stream(), selector.tags().stream()).collect(Collectors.joining(", "));
+        return Stream.concat(selector.models().stream().filter(name -> !name.equals("*")), selector.tags().stream())
+                .collect(Collectors.joining(", "));
     }
 
     private static Stream<String> ofOne(RegionPolicy policy) {

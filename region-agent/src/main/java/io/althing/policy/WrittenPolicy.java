@@ -49,7 +49,8 @@ public final class WrittenPolicy {
 
     private static List<String> names(JsonNode list) {
         return list.valueStream().map(item -> item.path("name").asText(item.at("/spec/selector").valueStream()
-                .flatMap(JsonNode::valueStream).map(JsonNode::asText).collect(Collectors.joining(",")))).toList();
+                .flatMap(JsonNode::valueStream).map(JsonNode::asText).filter(name -> !name.equals("*"))
+                .collect(Collectors.joining(",")))).toList();
     }
 
     private static void flattenList(String path, JsonNode list, JsonNode other, SortedMap<String, String> into) {
