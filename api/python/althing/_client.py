@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 from urllib.parse import quote
 
-from . import _files, _labels, _values, _watch
+from . import _examples, _files, _labels, _values, _watch
 from ._api import Api, Key
 from ._cluster import Cluster
 from ._errors import AlreadyExists, AlthingError, InvalidInput, Refused, TimedOut, Unavailable
@@ -81,9 +81,10 @@ class Client:
         `schema` is {"inputs": [{"name", "datatype", "shape"}], "outputs": [...]}; by default what the file declares.
         """
         path = f"/v1/models/{_segment(model)}"
+        declared = not schema
         files, schema = _files.of_model(file, format, schema)
         if examples is not None:
-            files.append(_files.of_examples(examples, schema, format))
+            files.append(_examples.as_file(examples, schema, format, declared))
         elif format.lower() == "onnx":
             warnings.warn("without examples, nothing checks that the export answers as the trained model", stacklevel=2)
         body = _given(

@@ -4,20 +4,16 @@ from __future__ import annotations
 
 import hashlib
 import io
-import json
-import math
 import mmap
 import os
 from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import Any, BinaryIO
+from typing import BinaryIO
 
-from . import _onnx, _values
+from . import _onnx
 from ._errors import InvalidInput
 from ._records import Json
 
-_EXAMPLES = "reference-answers.json"
-_LARGEST_EXAMPLES = 16 << 20
 _LARGEST = 4 << 30
 _BLOCK = 1 << 18
 
@@ -102,6 +98,8 @@ def _described(data: _onnx.Buffer, schema: Json | None) -> tuple[list[str], Json
         if isinstance(each, Mapping) and each.get("datatype") not in ("BF16", *_onnx.DATATYPES.values()):
             known = ", ".join(_onnx.DATATYPES.values())
             raise InvalidInput(f"'{each.get('name')}' has the datatype {each.get('datatype')!r}; write one of {known}")
+        if isinstance(each, Mapping) and None in each.get("shape", [None]):
+            raise InvalidInput(f"'{each.get('name')}' needs a shape of whole numbers; write -1 for any length")
     return model.weight_files(), schema or model.schema()
 
 
@@ -117,91 +115,3 @@ def _beside(model: Path | bytes, name: str) -> Path:
             " was sent. If it belongs to the model, copy it beside the model"
         )
     return weights
-
-
-def of_examples(examples: Mapping[str, Any], schema: Json, format: str = "onnx") -> File:
-    if not isinstance(examples, Mapping) or set(examples) != {"inputs", "outputs"}:
-        raise InvalidInput('give examples as {"inputs": rows, "outputs": answers}')
-    sides = {side: _by_name(side, examples[side], schema) for side in ("inputs", "outputs")}
-    missing = [each["name"] for each in schema["inputs"] if each["name"] not in sides["inputs"]]
-    if missing:
-        raise InvalidInput(f"the examples lack the inputs {missing}; give inputs as a dict, such as dict(data_frame)")
-    counts = [(name, len(rows)) for side in sides.values() for name, rows in side.items()]
-    if len({count for _, count in counts}) > 1:
-        raise InvalidInput(f"the examples have different numbers of rows, {counts}; give one row for each example")
-    for each in schema["inputs"]:
-        if each.get("datatype") not in ("BOOL", "BYTES"):
-            sides["inputs"][each["name"]] = _values.numbers(sides["inputs"][each["name"]])
-    data = _values.encode(sides)
-    if len(data) > _LARGEST_EXAMPLES:
-        raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")
-    if format.lower() == "onnx":
-        sides = json.loads(data)
-        _require_fit(sides, schema)
-        _require_answers(sides)
-    return File(_EXAMPLES, "json", data)
-
-
-def _require_fit(sides: Json, schema: Json) -> None:
-    for side, fault_of in (("inputs", _input_fault), ("outputs", _output_fault)):
-        for tensor in schema[side]:
-            for number, row in enumerate(sides[side].get(tensor["name"], []), 1):
-                values = _flat(row)
-                fault = "holds a dict; give its values as a list" if dict in map(type, values) else fault_of(tensor, values)
-                if fault:
-                    names = [each["name"] for each in schema[side]]
-                    raise InvalidInput(f"in example {number}, '{tensor['name']}' {fault}. The model's {side} are {names}")
-
-
-def _input_fault(tensor: Json, values: list[Any]) -> str | None:
-    shape = tensor.get("shape")
-    if shape and all(isinstance(n, int) and n > 0 for n in shape[1:]) and len(values) != math.prod(shape[1:]):
-        return f"has {len(values)} values, and the model reads {math.prod(shape[1:])}"
-    if tensor["datatype"] == "BYTES" and not all(isinstance(each, str) for each in values):
-        return "holds something other than a text; fill in missing cells"
-    if "INT" in tensor["datatype"] and _has_no_number(values):
-        return "lacks a whole number; fill in missing cells"
-    return None
-
-
-def _output_fault(tensor: Json, values: list[Any]) -> str | None:
-    """The shapes that files declare for outputs are often wrong."""
-    fractions = any(isinstance(each, float) and each % 1 > 0 for each in values)
-    if tensor["datatype"] in ("INT64", "BYTES") and len(values) > 1 and fractions:
-        return "holds fractions, and the model answers classes there; give outputs as a dict by name"
-    return None
-
-
-def _flat(row: Any) -> list[Any]:
-    return [value for each in row for value in _flat(each)] if isinstance(row, list) else [row]
-
-
-def _require_answers(sides: Json) -> None:
-    """Agents do not ask this. NaN for a missing input is a refusal of the request, and no failure."""
-    rows = list(zip(zip(*sides["inputs"].values()), zip(*sides["outputs"].values())))
-    failing = sum(_has_no_number(answer) and not _has_no_number(question) for question, answer in rows)
-    if failing * 100 > len(rows):
-        raise InvalidInput(
-            f"the answers to {failing} of {len(rows)} examples hold NaN or an infinite number, and callers would get"
-            " 500 for them; mask scores with a large number, and export the model again"
-        )
-
-
-def _has_no_number(value: Any) -> bool:
-    if isinstance(value, (list, tuple)):
-        return any(_has_no_number(each) for each in value)
-    return value is None or (isinstance(value, float) and not math.isfinite(value))
-
-
-def _by_name(side: str, given: Any, schema: Json) -> dict[str, Any]:
-    if not all(isinstance(each, Mapping) and "name" in each for each in schema.get(side, [])):
-        raise InvalidInput(f"each of the schema's {side} needs a name, a datatype and a shape")
-    names = [each["name"] for each in schema.get(side, [])]
-    named = given if isinstance(given, Mapping) else dict.fromkeys(names[:1], given)
-    if not named or not set(named) <= set(names):
-        raise InvalidInput(f"the examples have the {side} {list(named)}, and the model has {names}; use its names")
-    tensors = {name: _values.plain(rows) for name, rows in named.items()}
-    for name, rows in tensors.items():
-        if not isinstance(rows, (list, tuple)) or not rows:
-            raise InvalidInput(f"the examples have no rows of '{name}'; give a list or a dense array")
-    return tensors

@@ -28,12 +28,12 @@ def plain(value: Any) -> Any:
     return value
 
 
-def numbers(rows: Any) -> Any:
-    """With booleans as 0 and 1."""
+def numbers(rows: Any, whole: bool) -> Any:
+    """With booleans as 0 and 1. With `whole`, 1.0 is 1: pandas makes floats of a column that has had a gap."""
     rows = plain(rows)
     if isinstance(rows, (list, tuple)):
-        return [each if type(each) is float else numbers(each) for each in rows]
-    return int(rows) if isinstance(rows, bool) else rows
+        return [each if type(each) is float and not whole else numbers(each, whole) for each in rows]
+    return int(rows) if isinstance(rows, bool) or (whole and isinstance(rows, float) and rows.is_integer()) else rows
 
 
 def encode(value: Any) -> bytes:

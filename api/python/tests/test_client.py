@@ -18,7 +18,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import althing
-from althing import _files, _values
+from althing import _examples, _files, _values
 
 HOME = Path(os.environ["ALTHING_TARGET"]).parent
 ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
@@ -191,6 +191,13 @@ class ClientTest(unittest.TestCase):
         lineage = {"parameters": parameters}
         version = self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES, lineage=lineage, wait=False)
         self.assertEqual({name: str(value) for name, value in parameters.items()}, version.lineage["parameters"])
+
+    def test_examples_have_whole_numbers_for_integers_and_correct_an_outputs_dimensions(self):
+        schema = {side: [{"name": "x", "datatype": "INT64", "shape": [-1]}] for side in ("inputs", "outputs")}
+        file = _examples.as_file({"inputs": [1.0], "outputs": [[0, 1, 1]]}, schema, declared=True)
+        self.assertIn(b'"inputs":{"x":[1]}', file.open().read())
+        self.assertEqual(schema["outputs"][0]["shape"], [-1, 3])
+        self.assertRaises(althing.InvalidInput, _examples.as_file, {"inputs": [1.5], "outputs": [0]}, schema)
 
     def test_booleans_in_numeric_inputs_are_sent_as_numbers(self):
         self.client.create_model(self.model)

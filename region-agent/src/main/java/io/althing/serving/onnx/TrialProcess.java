@@ -6,6 +6,7 @@ import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.ModelSchema;
+import io.althing.serving.oip.TensorSpec;
 import io.althing.serving.runtime.Examples;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.Loading;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Tries a file in a process that ends with the trial, so that a crash of ONNX Runtime is one more reason to refuse it. Unlike a
@@ -192,6 +194,15 @@ public final class TrialProcess {
                 .orElseGet(() -> ModelMessage.text(REFUSED, e.why()));
     }
 
+    /** A model whose inputs have fixed widths usually has fixed outputs, whatever its file says. */
+    private static Optional<String> openWidth(ModelSchema schema) {
+        Predicate<TensorSpec> open = tensor -> tensor.shape().lastIndexOf(-1L) > 0;
+        return schema.outputs().stream().filter(open).findFirst()
+                .filter(output -> schema.inputs().stream().noneMatch(open))
+                .map(output -> "neither the file nor --io-schema gives the width that output '" + output.name()
+                        + "' has, so a later version with another width is not refused; for a new model, give the true one with --io-schema");
+    }
+
     private static ModelMessage result(WantedVersion wanted, Optional<Path> examples) {
         try {
             ModelSchema schema = here(wanted, examples);
@@ -199,6 +210,7 @@ public final class TrialProcess {
                 VectorizerFaults.of(wanted.artifact()).caution()
                         .ifPresent(words -> System.err.println("warning: " + words));
             }
+            openWidth(schema).ifPresent(words -> System.err.println("warning: " + words));
             return new ModelMessage(SERVABLE, TensorBytes.of(schema));
         } catch (ModelLoadException e) {
             return refusal(e);

@@ -1,0 +1,134 @@
+"""A version's examples, checked as far as that is possible without running its model."""
+
+from __future__ import annotations
+
+import json
+import math
+import warnings
+from collections.abc import Mapping
+from typing import Any
+
+from . import _values
+from ._errors import InvalidInput
+from ._files import File
+from ._records import Json
+
+_EXAMPLES = "reference-answers.json"
+_LARGEST_EXAMPLES = 16 << 20
+_NOT_FINITE = ("NaN", "Infinity", "-Infinity")
+
+
+def as_file(examples: Mapping[str, Any], schema: Json, format: str = "onnx", declared: bool = False) -> File:
+    """With `declared`, the schema is that of the model's file, and the examples correct it."""
+    if not isinstance(examples, Mapping) or set(examples) != {"inputs", "outputs"}:
+        raise InvalidInput('give examples as {"inputs": rows, "outputs": answers}')
+    sides = {side: _by_name(side, examples[side], schema) for side in ("inputs", "outputs")}
+    missing = [each["name"] for each in schema["inputs"] if each["name"] not in sides["inputs"]]
+    if missing:
+        raise InvalidInput(f"the examples lack the inputs {missing}; give inputs as a dict, such as dict(data_frame)")
+    counts = [(name, len(rows)) for side in sides.values() for name, rows in side.items()]
+    if len({count for _, count in counts}) > 1:
+        raise InvalidInput(f"the examples have different numbers of rows, {counts}; give one row for each example")
+    for each in schema["inputs"]:
+        if each.get("datatype") not in ("BOOL", "BYTES"):
+            sides["inputs"][each["name"]] = _values.numbers(sides["inputs"][each["name"]], "INT" in str(each.get("datatype")))
+    data = _values.encode(sides)
+    if len(data) > _LARGEST_EXAMPLES:
+        raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")
+    if format.lower() == "onnx":
+        sides = json.loads(data)
+        _require_fit(sides, schema)
+        _require_answers(sides)
+        for output in schema["outputs"] if declared else []:
+            _correct(output, sides["outputs"].get(output["name"], []))
+    return File(_EXAMPLES, "json", data)
+
+
+def _require_fit(sides: Json, schema: Json) -> None:
+    for side, fault_of in (("inputs", _input_fault), ("outputs", _output_fault)):
+        for tensor in schema[side]:
+            for number, row in enumerate(sides[side].get(tensor["name"], []), 1):
+                values = _flat(row)
+                fault = "holds a dict; give its values as a list" if dict in map(type, values) else fault_of(tensor, row, values)
+                if fault:
+                    names = [each["name"] for each in schema[side]]
+                    raise InvalidInput(f"in example {number}, '{tensor['name']}' {fault}. The model's {side} are {names}")
+
+
+def _input_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
+    wanted, lengths, datatype = list(tensor["shape"][1:]), _lengths(row), tensor["datatype"]
+    if -1 not in wanted and (len(values) != math.prod(wanted) or (len(lengths) == len(wanted) and lengths != wanted)):
+        return f"has the shape {lengths}, and the model reads {wanted}"
+    if datatype == "BYTES":
+        kind, wrong = "text", [each for each in values if not isinstance(each, str)]
+    elif datatype == "BOOL":
+        kind, wrong = "boolean", [each for each in values if each not in (False, True)]
+    elif "INT" in datatype:
+        count = 1 << int(datatype.partition("INT")[2])
+        held = range(count) if datatype.startswith("U") else range(-count // 2, count // 2)
+        kind, wrong = f"whole number of {datatype}", [each for each in values if type(each) is not int or each not in held]
+    else:
+        kind, wrong = "number", [each for each in values if isinstance(each, str) and each not in _NOT_FINITE]
+    return f"holds {wrong[0]!r}, which is no {kind}; convert it, or fill in a missing cell" if wrong else None
+
+
+def _output_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
+    """The shapes that files declare for outputs are often wrong."""
+    fractions = any(isinstance(each, float) and each % 1 > 0 for each in values)
+    if tensor["datatype"] in ("INT64", "BYTES") and len(values) > 1 and fractions:
+        return "holds fractions, and the model answers classes there; give outputs as a dict by name"
+    return None
+
+
+def _correct(output: Json, rows: list[Any]) -> None:
+    """Regions refuse a wrong number of dimensions. A wrong width stays, since the served version has it too."""
+    told, seen = output["shape"][1:], {tuple(_lengths(row)) for row in rows}
+    if len(seen) != 1 or -1 in told or math.prod(lengths := seen.pop()) == math.prod(told):
+        return
+    if len(lengths) > len(told):
+        output["shape"] = [-1, *lengths]
+    else:
+        warnings.warn(
+            f"the file declares the shape {output['shape']} for '{output['name']}', and the examples have rows of"
+            f" {math.prod(lengths)}, so a later version with another width is not refused; for a new model, give schema=",
+            stacklevel=4,
+        )
+
+
+def _lengths(row: Any) -> list[int]:
+    return [len(row), *_lengths(row[0])] if isinstance(row, list) and row else []
+
+
+def _flat(row: Any) -> list[Any]:
+    return [value for each in row for value in _flat(each)] if isinstance(row, list) else [row]
+
+
+def _require_answers(sides: Json) -> None:
+    """Agents do not ask this. NaN for a missing input is a refusal of the request, and no failure."""
+    rows = list(zip(zip(*sides["inputs"].values()), zip(*sides["outputs"].values())))
+    failing = sum(_has_no_number(answer) and not _has_no_number(question) for question, answer in rows)
+    if failing * 100 > len(rows):
+        raise InvalidInput(
+            f"the answers to {failing} of {len(rows)} examples hold NaN or an infinite number, and callers would get"
+            " 500 for them; mask scores with a large number, and export the model again"
+        )
+
+
+def _has_no_number(value: Any) -> bool:
+    if isinstance(value, (list, tuple)):
+        return any(_has_no_number(each) for each in value)
+    return value is None or (isinstance(value, float) and not math.isfinite(value))
+
+
+def _by_name(side: str, given: Any, schema: Json) -> dict[str, Any]:
+    if not all(isinstance(each, Mapping) and "name" in each for each in schema.get(side, [])):
+        raise InvalidInput(f"each of the schema's {side} needs a name, a datatype and a shape")
+    names = [each["name"] for each in schema.get(side, [])]
+    named = given if isinstance(given, Mapping) else dict.fromkeys(names[:1], given)
+    if not named or not set(named) <= set(names):
+        raise InvalidInput(f"the examples have the {side} {list(named)}, and the model has {names}; use its names")
+    tensors = {name: _values.plain(rows) for name, rows in named.items()}
+    for name, rows in tensors.items():
+        if not isinstance(rows, (list, tuple)) or not rows:
+            raise InvalidInput(f"the examples have no rows of '{name}'; give a list or a dense array")
+    return tensors
