@@ -255,7 +255,7 @@ def _regions(regions: Iterable[str] | None) -> list[str] | None:
 def _lineage(lineage: Mapping[str, Any]) -> Json:
     fields = _given(**lineage)
     parameters = fields.pop("parameters", {})
-    lists = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
+    lists: Json = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
     lists = {name: [items] if isinstance(items, str) else sorted(items) for name, items in lists.items()}
     return {**_values.texts(fields), **lists, "parameters": _values.texts(parameters)}
 
