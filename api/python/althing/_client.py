@@ -81,10 +81,11 @@ class Client:
         `schema` is {"inputs": [{"name", "datatype", "shape"}], "outputs": [...]}; by default what the file declares.
         """
         path = f"/v1/models/{_segment(model)}"
-        declared = not schema
+        given = bool(schema)
         files, schema = _files.of_model(file, format, schema)
         if examples is not None:
-            files.append(_examples.as_file(examples, schema, format, declared))
+            own = None if format.lower() != "onnx" else _files.declared(file) if given else schema
+            files.append(_examples.as_file(examples, schema, own))
         elif format.lower() == "onnx":
             warnings.warn("without examples, nothing checks that the export answers as the trained model", stacklevel=2)
         body = _given(

@@ -18,8 +18,8 @@ _LARGEST_EXAMPLES = 16 << 20
 _NOT_FINITE = ("NaN", "Infinity", "-Infinity")
 
 
-def as_file(examples: Mapping[str, Any], schema: Json, format: str = "onnx", declared: bool = False) -> File:
-    """With `declared`, the schema is that of the model's file, and the examples correct it."""
+def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File:
+    """`own` is what an ONNX file declares, and None for other formats. If `schema` is that, the examples correct it."""
     if not isinstance(examples, Mapping) or set(examples) != {"inputs", "outputs"}:
         raise InvalidInput('give examples as {"inputs": rows, "outputs": answers}')
     sides = {side: _by_name(side, examples[side], schema) for side in ("inputs", "outputs")}
@@ -35,12 +35,14 @@ def as_file(examples: Mapping[str, Any], schema: Json, format: str = "onnx", dec
     data = _values.encode(sides)
     if len(data) > _LARGEST_EXAMPLES:
         raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")
-    if format.lower() == "onnx":
+    if own is not None:
         sides = json.loads(data)
         _require_fit(sides, schema)
         _require_answers(sides)
-        for output in schema["outputs"] if declared else []:
-            _correct(output, sides["outputs"].get(output["name"], []))
+        for output in schema["outputs"]:
+            seen = {tuple(_lengths(row)) for row in sides["outputs"].get(output["name"], [])}
+            if len(seen) == 1:
+                _settle_width(output, seen.pop(), schema, own)
     return File(_EXAMPLES, "json", data)
 
 
@@ -57,7 +59,8 @@ def _require_fit(sides: Json, schema: Json) -> None:
 
 def _input_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
     wanted, lengths, datatype = list(tensor["shape"][1:]), _lengths(row), tensor["datatype"]
-    if -1 not in wanted and (len(values) != math.prod(wanted) or (len(lengths) == len(wanted) and lengths != wanted)):
+    sent = lengths + [1] * (len(wanted) - len(lengths))
+    if len(sent) != len(wanted) or any(length not in (-1, given) for length, given in zip(wanted, sent)):
         return f"has the shape {lengths}, and the model reads {wanted}"
     if datatype == "BYTES":
         kind, wrong = "text", [each for each in values if not isinstance(each, str)]
@@ -80,19 +83,21 @@ def _output_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
     return None
 
 
-def _correct(output: Json, rows: list[Any]) -> None:
-    """Regions refuse a wrong number of dimensions. A wrong width stays, since the served version has it too."""
-    told, seen = output["shape"][1:], {tuple(_lengths(row)) for row in rows}
-    if len(seen) != 1 or -1 in told or math.prod(lengths := seen.pop()) == math.prod(told):
+def _settle_width(output: Json, lengths: tuple[int, ...], schema: Json, own: Json) -> None:
+    """Regions refuse a wrong number of dimensions. The file's wrong width stays, since the served version has it too."""
+    name, told = output["name"], list(output["shape"][1:])
+    words = f"'{name}' has the shape {output['shape']}, and the examples have rows of {math.prod(lengths)}"
+    if -1 in told:
+        if any(-1 in each["shape"][1:] for each in schema["inputs"]):
+            return
+    elif math.prod(lengths) == math.prod(told):
         return
-    if len(lengths) > len(told):
+    elif schema is own and len(lengths) > len(told):
         output["shape"] = [-1, *lengths]
-    else:
-        warnings.warn(
-            f"the file declares the shape {output['shape']} for '{output['name']}', and the examples have rows of"
-            f" {math.prod(lengths)}, so a later version with another width is not refused; for a new model, give schema=",
-            stacklevel=4,
-        )
+        return
+    elif any(each["name"] == name and each["shape"][1:] != told for each in own.get("outputs", [])):
+        raise InvalidInput(f"{words}; give the true width in schema=")
+    warnings.warn(f"{words}, so a later version with another width is not refused; see docs/ONNX.md", stacklevel=4)
 
 
 def _lengths(row: Any) -> list[int]:

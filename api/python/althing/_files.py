@@ -64,17 +64,29 @@ def of_model(source: object, format: str, schema: Json | None) -> tuple[list[Fil
         return [File(name, format, content)], schema
     model = File(name if name.endswith(".onnx") else "model.onnx", format, content)
     try:
-        if isinstance(content, bytes):
-            weights, schema = _described(content, schema)
-        else:
-            with model.open() as stream, mmap.mmap(stream.fileno(), 0, access=mmap.ACCESS_READ) as mapped:
-                weights, schema = _described(mapped, schema)
+        weights, schema = _read(content, schema)
     except _onnx.Malformed:
         raise InvalidInput(
             f"{content if isinstance(content, Path) else 'the content'} is no ONNX model, or only a part of one; export"
             " the model to ONNX, or give format= and schema= if another server runs it"
         ) from None
     return [model, *(File(each, format, _beside(content, each)) for each in weights)], schema
+
+
+def declared(source: object) -> Json:
+    """What an ONNX file that `of_model` has taken says of itself; empty if it does not say all."""
+    content = _content(source)
+    try:
+        return _read(content, None)[1]
+    except InvalidInput:
+        return {}
+
+
+def _read(content: Path | bytes, schema: Json | None) -> tuple[list[str], Json]:
+    if isinstance(content, bytes):
+        return _described(content, schema)
+    with content.open("rb") as stream, mmap.mmap(stream.fileno(), 0, access=mmap.ACCESS_READ) as mapped:
+        return _described(mapped, schema)
 
 
 def _content(source: object) -> Path | bytes:

@@ -194,10 +194,19 @@ class ClientTest(unittest.TestCase):
 
     def test_examples_have_whole_numbers_for_integers_and_correct_an_outputs_dimensions(self):
         schema = {side: [{"name": "x", "datatype": "INT64", "shape": [-1]}] for side in ("inputs", "outputs")}
-        file = _examples.as_file({"inputs": [1.0], "outputs": [[0, 1, 1]]}, schema, declared=True)
+        file = _examples.as_file({"inputs": [1.0], "outputs": [[0, 1, 1]]}, schema, schema)
         self.assertIn(b'"inputs":{"x":[1]}', file.open().read())
         self.assertEqual(schema["outputs"][0]["shape"], [-1, 3])
-        self.assertRaises(althing.InvalidInput, _examples.as_file, {"inputs": [1.5], "outputs": [0]}, schema)
+        self.assertRaises(althing.InvalidInput, _examples.as_file, {"inputs": [1.5], "outputs": [0]}, schema, schema)
+
+    def test_a_given_width_must_be_that_of_the_examples_or_of_the_file(self):
+        schema = _files.declared(CLASSIFIER)
+        output = schema["outputs"][1]
+        examples = {"inputs": ROWS, "outputs": {output["name"]: [[0.1] * 7] * 2}}
+        self.assertWarnsRegex(UserWarning, "not refused", _examples.as_file, examples, schema, schema)
+        output["shape"] = [-1, 9]
+        with self.assertRaisesRegex(althing.InvalidInput, "true width"):
+            self.client.register(self.model, "v1", CLASSIFIER, examples=examples, schema=schema)
 
     def test_booleans_in_numeric_inputs_are_sent_as_numbers(self):
         self.client.create_model(self.model)

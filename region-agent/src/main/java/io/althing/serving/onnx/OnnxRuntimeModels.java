@@ -67,6 +67,13 @@ public final class OnnxRuntimeModels implements ModelRuntime {
         }
     }
 
+    /** What the file itself says that the model reads and writes. */
+    ModelSchema told(WantedVersion wanted) throws ModelLoadException {
+        try (OnnxModel opened = open(wanted.model(), wanted.version(), wanted.artifact())) {
+            return opened.schema();
+        }
+    }
+
     private OnnxModel open(ModelName model, VersionId version, Path artifact) throws ModelLoadException {
         try (OrtSession.SessionOptions options = options()) {
             OrtSession session = shared.environment().createSession(artifact.toString(), options);

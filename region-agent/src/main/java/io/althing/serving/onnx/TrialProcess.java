@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Tries a file in a process that ends with the trial, so that a crash of ONNX Runtime is one more reason to refuse it. Unlike a
@@ -135,8 +136,33 @@ public final class TrialProcess {
             } else {
                 requireTextsRead(wanted);
             }
+            requireDeclaredWidths(wanted, loaded.schema(), runtime);
             return loaded.schema();
         }
+    }
+
+    /** The trial leaves a width open that came otherwise than declared. The file's own mistake passes, since clients that do not run it register that. */
+    private static void requireDeclaredWidths(WantedVersion wanted, ModelSchema seen, OnnxRuntimeModels runtime)
+            throws ModelLoadException {
+        for (TensorSpec output : openOutputs(seen).toList()) {
+            Optional<TensorSpec> given = ModelSchema.named(output.name(), wanted.declared().outputs())
+                    .filter(spec -> !widths(spec).contains(-1L));
+            if (given.isPresent() && !ModelSchema.named(output.name(), runtime.told(wanted).outputs())
+                    .map(TrialProcess::widths).equals(given.map(TrialProcess::widths))) {
+                throw new ModelLoadException(wanted.model(), wanted.version(), "its ioSchema declares output "
+                        + given.get() + ", and the model answers with another width; give the true one");
+            }
+        }
+    }
+
+    /** A model whose inputs have fixed widths usually has fixed outputs, whatever its file says. */
+    private static Stream<TensorSpec> openOutputs(ModelSchema schema) {
+        Predicate<TensorSpec> open = tensor -> widths(tensor).contains(-1L);
+        return schema.inputs().stream().anyMatch(open) ? Stream.empty() : schema.outputs().stream().filter(open);
+    }
+
+    private static List<Long> widths(TensorSpec tensor) {
+        return tensor.shape().stream().skip(1).toList();
     }
 
     /** Agents do not ask this either. Examples that agree would show that misread words are rare. */
@@ -194,13 +220,10 @@ public final class TrialProcess {
                 .orElseGet(() -> ModelMessage.text(REFUSED, e.why()));
     }
 
-    /** A model whose inputs have fixed widths usually has fixed outputs, whatever its file says. */
     private static Optional<String> openWidth(ModelSchema schema) {
-        Predicate<TensorSpec> open = tensor -> tensor.shape().lastIndexOf(-1L) > 0;
-        return schema.outputs().stream().filter(open).findFirst()
-                .filter(output -> schema.inputs().stream().noneMatch(open))
+        return openOutputs(schema).findFirst()
                 .map(output -> "neither the file nor --io-schema gives the width that output '" + output.name()
-                        + "' has, so a later version with another width is not refused; for a new model, give the true one with --io-schema");
+                        + "' has, so a later version with another width is not refused; for a new model, give the true one with --io-schema for each version");
     }
 
     private static ModelMessage result(WantedVersion wanted, Optional<Path> examples) {

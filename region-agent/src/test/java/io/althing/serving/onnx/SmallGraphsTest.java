@@ -301,7 +301,12 @@ class SmallGraphsTest {
         assertThat(two.faultsOf(registered("two-targets", 2))).isEmpty();
         assertThat(registered("two-targets", -1).faultsOf(two)).isEmpty();
 
-        assertThat(new ModelSchema(List.of(), outputs(3)).faultsOf(registered("two-targets", 3))).hasSize(1);
+        assertThatThrownBy(() -> registered("two-targets", 3)).hasMessageContaining("another width");
+        var three = new ModelSchema(List.of(), outputs(3));
+        try (var runtime = new OnnxRuntimeModels();
+                LoadedModel model = runtime.load(DIGITS, V1, file("two-targets"), three)) {
+            assertThat(three.faultsOf(model.schema())).hasSize(1);
+        }
     }
 
     @Test
