@@ -81,7 +81,8 @@ final class FreezeCommand implements Callable<Integer> {
         names(spec, "--regions", regions).forEach(body.withArray("regions")::add);
         names(spec, "--models", models).forEach(body.withArray("models")::add);
         return cluster.print(
-                cluster.client("operator").need(ApiRequest.post(PATH, body).withKey(UUID.randomUUID().toString())),
+                cluster.client("operator").connectedFirst()
+                        .need(ApiRequest.post(PATH, body).withKey(UUID.randomUUID().toString())),
                 (json, out) -> out
                         .println(line(json) + "\nto lift it earlier: althing unfreeze " + Views.text(json, "id")));
     }
