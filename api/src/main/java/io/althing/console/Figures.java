@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * @param chart the evidence of harm check by check beside its bound, as SVG
  */
 public record Figures(String region, String verdict, String reason, List<Metric> metrics, String chart) {
-    /** A multiple beyond this comes from the last bucket of a histogram, and is no measurement. */
-    private static final double UNBOUNDED = 10_000;
+    /** An upper bound of so many times the estimate tells nothing; it usually comes from a histogram's last bucket. */
+    private static final double UNBOUNDED = 20;
 
     public Figures {
         metrics = List.copyOf(metrics);
@@ -64,7 +64,15 @@ public record Figures(String region, String verdict, String reason, List<Metric>
                 .map(part -> part.region().value())
                 .filter(region -> agents.stream().noneMatch(page -> page.path("region").asText().equals(region)))
                 .map(region -> new Figures(region, "unknown", "its agent was not heard of late", List.of(), ""));
-        return Stream.concat(of(agents, journey.rollout().id()).stream(), silent).toList();
+        return Stream.concat(of(agents, journey.rollout().id()).stream().map(figures -> figures.in(journey)), silent)
+                .toList();
+    }
+
+    /** The last verdict stays with an agent after its region has left the rollout. */
+    private Figures in(Journey journey) {
+        boolean left = journey.parts().stream().anyMatch(part -> (region + " ").startsWith(part.region() + " ")
+                && part.phase().equals(Words.of(RegionRollout.Phase.ROLLED_BACK)));
+        return left ? new Figures(region, "rolled back", "at its last check: " + reason, metrics, chart) : this;
     }
 
     private static Figures of(AgentNews agent, JsonNode analysis) {
@@ -102,12 +110,18 @@ public record Figures(String region, String verdict, String reason, List<Metric>
             }
             case "quantile" -> range
                     ? String.format(Locale.ROOT, "%.2f ", low)
-                            + (high > UNBOUNDED ? "or more" : String.format(Locale.ROOT, "to %.2f", high))
+                            + (high > UNBOUNDED * Math.max(1, estimate)
+                                    ? "or more"
+                                    : String.format(Locale.ROOT, "to %.2f", high))
                     : String.format(Locale.ROOT, "× %.2f", estimate);
             default -> range
-                    ? String.format(Locale.ROOT, "%+.3g to %+.3g", low, high)
-                    : String.format(Locale.ROOT, "%+.3g", estimate);
+                    ? signed(low) + " to " + signed(high)
+                    : signed(estimate);
         };
+    }
+
+    private static String signed(double number) {
+        return String.format(Locale.ROOT, Math.abs(number) < 100 ? "%+.3g" : "%+.0f", number);
     }
 
     /** The verdict's sentence gives the metric's own sign, and the table counts failures, so a sign here could contradict it. */

@@ -32,7 +32,7 @@ public record Journey(Rollout rollout, List<Part> parts) {
      *
      * @param share of the users, in basis points; 0 at a step that gives none or no fixed one
      * @param waits what the next step waits for, or why the region is where it is
-    * @param patience the policy's maxDuration in milliseconds, while the region has yet to pass a canary's step
+    * @param patience the policy's maxDuration in milliseconds, while the region waits for evidence on its canary
     */
     public record Part(Region region, String phase, int share, List<Step> steps, String waits, OptionalLong patience) {
         public Part {
@@ -68,9 +68,11 @@ public record Journey(Rollout rollout, List<Part> parts) {
         return new Part(part.region(), never ? "not begun" : Words.of(part.phase()),
                 fixed ? part.weightBasisPoints() : 0, steps(policy, part, rollout.version()),
                 quarantine(state, rollout, part) + waits,
-                part.phase() == RegionRollout.Phase.CANARY && part.passed() < part.step()
-                        ? OptionalLong.of(policy.analysis().maxDurationMillis())
-                        : OptionalLong.empty());
+                part.phase() == RegionRollout.Phase.CANARY
+                        && (part.passed() < part.step() || StepGates.next(state, rollout.id(), part.region(), now)
+                                .filter(wait -> wait.rule().equals("promote-evidence")).isPresent())
+                                        ? OptionalLong.of(policy.analysis().maxDurationMillis())
+                                        : OptionalLong.empty());
     }
 
     /** The reason of the request has overridden it, perhaps unknowingly: whoever approves must know. */

@@ -10,11 +10,14 @@ import io.althing.registry.Proposal;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.registry.VersionRef;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -32,20 +35,24 @@ record Preview(RegistryState state, Actor reader) {
             return "The rollback has begun and stands. This ends the rollout without waiting for its regions, and it will not escalate"
                     + " if one does not confirm.";
         }
-        return !rollout.state().ended()
-                && outcome(new Command.AbortRollout(rollout.id(), REASON)) instanceof Outcome.Accepted accepted
-                        ? targets(accepted).map(target -> target.region() + serves(target))
-                                .collect(Collectors.joining(" "))
-                        : "";
+        if (rollout.state().ended()
+                || !(outcome(new Command.AbortRollout(rollout.id(), REASON)) instanceof Outcome.Accepted accepted)) {
+            return "";
+        }
+        return Stream.concat(targets(accepted).map(target -> target.region() + serves(target)),
+                keeping(new VersionRef(rollout.model(), rollout.version()), rollout.scope(), accepted)
+                        .map(region -> region + " will keep " + rollout.version() + "."))
+                .collect(Collectors.joining(" "));
     }
 
     /** @param version empty for the one that the registry chooses */
     String rollback(ModelName model, Optional<VersionId> version, List<Region> regions) {
         return switch (outcome(new Command.RollbackModel(model, version, Optional.empty(), regions, REASON))) {
-            case Outcome.Rejected refused -> " As of now, this would be refused: " + (version.isPresent()
-                    ? refused.rejection().detail()
-                    : refused.rejection().detail().replaceFirst("\\. .*", "")
-                            + ". To name a version, press \"Roll back\" beside it.");
+            case Outcome.Rejected refused ->
+                " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
+                        ? refused.rejection().detail()
+                        : refused.rejection().detail().replaceFirst("\\. .*", "")
+                                + ". To name a version, press \"Roll back\" beside it.");
             case Outcome.Accepted accepted -> {
                 var back = events(accepted, Event.ModelRolledBack.class).filter(event -> event.model().equals(model))
                         .findFirst();
@@ -62,6 +69,11 @@ record Preview(RegistryState state, Actor reader) {
         };
     }
 
+    private static boolean asksForName(Rejection refusal) {
+        return refusal instanceof Rejection.NotNow unclear
+                && List.of("which-version", "rolled-back-already").contains(unclear.rule());
+    }
+
     /** Which of the served versions would return to this one; empty if none would. */
     String wayBack(ModelName model, List<VersionId> served, VersionId version) {
         String names = served.stream()
@@ -76,13 +88,18 @@ record Preview(RegistryState state, Actor reader) {
                         + ". Afterwards it needs another good version that the region has served, and fails without one.";
     }
 
-    private String kept(Event.ModelRolledBack back, List<Region> asked, Outcome.Accepted accepted) {
-        String regions = state.all(Table.TARGETS, back.model() + "/").stream()
-                .filter(target -> target.names(back.version()))
+    private Stream<String> keeping(VersionRef version, List<Region> asked, Outcome.Accepted accepted) {
+        return state.all(Table.TARGETS, version.model() + "/").stream()
+                .filter(target -> target.names(version.version()))
                 .map(ServingTarget::region).filter(region -> asked.isEmpty() || asked.contains(region))
                 .filter(region -> targets(accepted)
-                        .noneMatch(target -> target.model().equals(back.model()) && target.region().equals(region)))
-                .map(Region::value).collect(Collectors.joining(", "));
+                        .noneMatch(target -> target.model().equals(version.model()) && target.region().equals(region)))
+                .map(Region::value);
+    }
+
+    private String kept(Event.ModelRolledBack back, List<Region> asked, Outcome.Accepted accepted) {
+        String regions = keeping(new VersionRef(back.model(), back.version()), asked, accepted)
+                .collect(Collectors.joining(", "));
         return regions.isEmpty()
                 ? ""
                 : " " + regions + " will keep " + back.version() + ", for want of another good version.";
@@ -125,6 +142,9 @@ record Preview(RegistryState state, Actor reader) {
 
     private String serves(Event.TargetChanged target) {
         return target.stable().map(version -> " will serve " + target.model() + " " + version
+                + state.get(Table.VERSIONS, Table.key(target.model(), version))
+                        .flatMap(row -> Segments.quarantine(state, row)).map(why -> " (quarantined: " + why + ")")
+                        .orElse("")
                 + target.canary().map(canary -> ", with " + canary.version() + " as the canary.")
                         .orElse(" to everybody."))
                 .orElse(" will serve no version of " + target.model() + " any more.");

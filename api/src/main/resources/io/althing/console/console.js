@@ -230,12 +230,12 @@ async function unseenEnd({dataset: {post}}, body) {
   return ends && !dialog.querySelector('#ask-what').textContent.includes(ends) ? ends : undefined;
 }
 
-// An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing, or that a rollback has begun.
+// An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing or a bad version, or that a rollback has begun.
 async function unseenLoss(button) {
   if (!button.dataset.post.endsWith('/abort')) return undefined;
   const now = (await buttonNow('[data-post$="/abort"]', 2000))?.what ?? '';
   const shown = dialog.querySelector('#ask-what').textContent;
-  return now.match(/\S+ will serve no version of \S+|will not escalate/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
+  return now.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\(quarantined:|will not escalate/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
 }
 
 // The version may have failed again since the page was made.

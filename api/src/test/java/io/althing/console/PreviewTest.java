@@ -58,6 +58,24 @@ class PreviewTest {
     }
 
     @Test
+    void an_abort_names_the_region_that_keeps_the_version_and_the_quarantine_of_the_one_before() {
+        Town plain = Town.serving();
+        RolloutId id = plain.rollout(Town.V2);
+        plain.promote(id, Town.US);
+        plain.confirmAll();
+        plain.advance(id, Town.AP);
+        plain.does(Town.OPERATOR, plain.rollback(Optional.of(Town.V1)));
+        assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().onAbort()).contains("us-east will keep v2",
+                "ap-south will serve digits v1 (quarantined:");
+    }
+
+    @Test
+    void the_rollback_of_an_only_version_advises_a_stop() {
+        assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("model stop")
+                .doesNotContain("\"Roll back\"");
+    }
+
+    @Test
     void the_watch_after_a_rollback_is_shown_and_the_next_rollout_is_warned_of_it() {
         RolloutId id = town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
