@@ -56,6 +56,7 @@ class ConsolePoliciesTest {
     void each_policy_has_its_own_warnings() {
         String doubt = forModels().doubts().getFirst();
         assertThat(forModels("a").doubts()).contains(doubt, "in the policy for a: " + doubt);
+        assertThat(forModels("a, b").doubts()).contains("in the policy for a,b: " + doubt);
     }
 
     @Test

@@ -16,7 +16,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a region's file may say, but most likely does not mean. */
@@ -33,14 +32,9 @@ public final class PolicyDoubts {
     /** A sentence for each, with what to write instead. */
     public static List<String> of(RegionPolicy file) {
         return Stream.of(ofOne(file), file.forModels().stream().flatMap(policy -> ofOne(policy)
-                .map(doubt -> "in the policy for " + selected(policy.selector()) + ": " + doubt)),
+                .map(doubt -> "in the policy for " + WrittenPolicy.name(WrittenPolicy.tree(policy)) + ": " + doubt)),
                 twice(file, "models", RegionPolicy.Selector::models),
                 twice(file, "tags", RegionPolicy.Selector::tags)).flatMap(Function.identity()).distinct().toList();
-    }
-
-    private static String selected(RegionPolicy.Selector selector) {
-        return Stream.concat(selector.models().stream().filter(name -> !name.equals("*")), selector.tags().stream())
-                .collect(Collectors.joining(", "));
     }
 
     private static Stream<String> ofOne(RegionPolicy policy) {

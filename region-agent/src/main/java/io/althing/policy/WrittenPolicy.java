@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** From the registry's record back to the fields of a file, with each value in one spelling. */
@@ -47,10 +46,14 @@ public final class WrittenPolicy {
         return file;
     }
 
+    /** A metric's name, or what a policy selects. The models of a selector by tags are {@code *} by default. */
+    static String name(JsonNode item) {
+        return item.path("name").asText(item.at("/spec/selector").valueStream().flatMap(JsonNode::valueStream)
+                .map(JsonNode::asText).reduce((some, next) -> some.equals("*") ? next : some + "," + next).orElse(""));
+    }
+
     private static List<String> names(JsonNode list) {
-        return list.valueStream().map(item -> item.path("name").asText(item.at("/spec/selector").valueStream()
-                .flatMap(JsonNode::valueStream).map(JsonNode::asText).filter(name -> !name.equals("*"))
-                .collect(Collectors.joining(",")))).toList();
+        return list.valueStream().map(WrittenPolicy::name).toList();
     }
 
     private static void flattenList(String path, JsonNode list, JsonNode other, SortedMap<String, String> into) {
