@@ -60,7 +60,8 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
     /** Commas separate the values; a backslash before a comma or a backslash takes that as it is. */
     <T> List<T> several(String field, Function<String, T> parser) {
         if (COMMA_IN_NUMBER.matcher(text(field)).find()) {
-            throw Problems.invalidField(field, "a comma separates conditions; write numbers like 0.9 or 1000")
+            throw Problems.invalidField(field,
+                    "a comma separates conditions; write numbers like 0.9 or 1000, and a comma within a value as \\,")
                     .asException();
         }
         return ITEM.matcher(text(field)).results().map(item -> item.group().replaceAll("\\\\([,\\\\])", "$1").strip())

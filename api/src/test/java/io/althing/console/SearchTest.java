@@ -1,7 +1,9 @@
 package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.http.ProblemException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,5 +13,14 @@ class SearchTest {
         Search search = Search.of("/", List.of("tag"), field -> "path=C:\\data, sizes=1\\,2");
 
         assertThat(search.several("tag", text -> text)).containsExactly("path=C:\\data", "sizes=1,2");
+    }
+
+    @Test
+    void a_comma_between_digits_is_refused_unless_it_is_marked_as_part_of_the_value() {
+        assertThatThrownBy(() -> Search.of("/", List.of("p"), field -> "layers=64,32").several("p", item -> item))
+                .isInstanceOfSatisfying(ProblemException.class,
+                        e -> assertThat(e.problem().detail()).contains("0.9", "\\,"));
+        assertThat(Search.of("/", List.of("p"), field -> "layers=64\\,32,lr<1").<String>several("p", item -> item))
+                .containsExactly("layers=64,32", "lr<1");
     }
 }
