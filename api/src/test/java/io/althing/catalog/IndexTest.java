@@ -93,8 +93,10 @@ class IndexTest {
             does(Town.OPERATOR, new CatalogCommand.DeleteVersion(DIGITS, version(i * 17), ""));
             assertThat(Index.complete(state)).isEqualTo(i > 1);
             if (i == 30) {
-                IntStream.rangeClosed(FeatureLevel.LINEAGE + 1, FeatureLevel.STAGES)
+                IntStream.rangeClosed(FeatureLevel.LINEAGE + 1, FeatureLevel.ORIGINS)
                         .forEach(level -> does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level)));
+                assertThat(state.all(Table.INDEX, "code/")).isEmpty();
+                does(Town.node(Town.AP), new Command.RaiseFeatureLevel(FeatureLevel.STAGES));
                 assertThat(state.all(Table.INDEX, "stage/")).isEmpty();
             }
             does(Town.OPERATOR, new CatalogCommand.EditVersion(DIGITS, version(i * 17 + 1), Optional.of("new"), tags(0),
