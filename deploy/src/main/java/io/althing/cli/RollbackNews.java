@@ -146,6 +146,8 @@ final class RollbackNews {
             }
         });
         now.forEach((version, where) -> out.println("serving " + version + " now: " + String.join(", ", where)));
+        out.flush();
+        printQuarantined(targets.get().stream().filter(regions), out);
         if (now.containsKey("nothing")) {
             SegmentCommands.pathOf(model).flatMap(this::read).filter(ApiResponse::ok).ifPresent(segment -> out
                     .println("where the segment serves nothing, " + Views.text(segment.json(), "model")
@@ -155,6 +157,16 @@ final class RollbackNews {
                 all -> Views.silentAgents(all.json(), out),
                 () -> out.println("whether an agent is silent could not be read. To check: althing region list"));
         out.flush();
+    }
+
+    /** An abort returns to the version before, whatever is known of it by now. */
+    private void printQuarantined(Stream<JsonNode> targets, PrintWriter out) {
+        targets.map(target -> Views.text(target, "stable")).filter(version -> !version.isEmpty()).distinct()
+                .forEach(
+                        version -> QuarantineWarning.why(client, model, version)
+                                .ifPresent(why -> out.println("warning: users get " + model + " " + version
+                                        + ", which is quarantined (" + why + "). To see where: althing model show "
+                                        + model)));
     }
 
     /** A region that is to serve nothing keeps the fault of its target before. */

@@ -99,6 +99,7 @@ final class RolloutCommands {
             return watchStarted(cluster, operator, new RolloutId(rollout.path("id").asText()));
         }
         cluster.print(rollout, Views::rolloutHead);
+        warnOfFreeze(cluster, operator, rollout);
         return RolloutResult.failed(operator, rollout)
                 ? RolloutResult.failure(cluster, Views.text(rollout, "id"))
                 : ExitCode.OK;
@@ -112,6 +113,22 @@ final class RolloutCommands {
                             + " is absent or on hold, so the rollout leaves it out"));
         } catch (UserError unanswered) {
             // the rollout is requested, and its output names its regions
+        }
+    }
+
+    /** A frozen rollout is "running", too. */
+    private static void warnOfFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
+        if (!Views.text(rollout, "state").equals("running")) {
+            return;
+        }
+        try {
+            client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json().path("waits")
+                    .valueStream()
+                    .filter(wait -> Views.text(wait, "rule").equals("frozen"))
+                    .map(wait -> "warning: " + Views.text(wait, "detail"))
+                    .distinct().forEach(cluster::progress);
+        } catch (UserError unanswered) {
+            // the change is made, and `rollout show` names the freeze
         }
     }
 
@@ -273,7 +290,9 @@ final class RolloutCommands {
             try {
                 JsonNode changed = client.need(call).json();
                 QuarantineWarning.print(cluster, client, changed);
-                return cluster.print(changed, Views::rolloutHead);
+                int exit = cluster.print(changed, Views::rolloutHead);
+                warnOfFreeze(cluster, client, changed);
+                return exit;
             } catch (ApiProblemException e) {
                 if (!e.problem().type().equals("stale-revision")) {
                     throw e;

@@ -70,6 +70,29 @@ class RolloutAbortTest {
     }
 
     @Test
+    void an_abort_that_returns_to_a_quarantined_version_says_so() {
+        String target = "{\"region\": \"us-east\", \"stable\": \"v1\", \"confirmed\": true}";
+        assertThat(said("abort", target)).doesNotContain("quarantined");
+
+        us.answer("GET /v1/models/m/versions/v1?consistency=local", 200, "{\"quarantine\": \"leaks\"}");
+        assertThat(said("abort", target)).contains("users get m v1, which is quarantined (leaks)");
+    }
+
+    @Test
+    void whoever_starts_approves_or_resumes_a_rollout_is_told_of_a_freeze_that_holds_it() {
+        String running = ROLLOUT.replace("aborted", "running");
+        us.answer("POST /v1/rollouts", 201, running).answer("POST /v1/rollouts/" + ID + "/approve", 200, running)
+                .answer("POST /v1/rollouts/" + ID + "/resume", 200, running)
+                .answer("GET /v1/rollouts/" + ID, 200, """
+                        {"rollout": %s, "waits": {"us-east": {"rule": "frozen", "detail": "frozen until Monday"},
+                         "eu-west": {"rule": "wave", "detail": "waits for its wave"}}}""".formatted(running));
+
+        assertThat(List.of(run("rollout", "start", "m", "v2"), run("rollout", "approve", ID),
+                run("rollout", "resume", ID)))
+                .allSatisfy(said -> assertThat(said).contains("warning: frozen until Monday").doesNotContain("wave"));
+    }
+
+    @Test
     void aliases_that_cannot_be_read_do_not_pass_for_none() {
         us.answer(ALIASES, 403, "{}");
         assertThat(said("abort", "")).contains("althing alias list m");
