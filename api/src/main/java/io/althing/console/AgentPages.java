@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +22,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -146,12 +150,22 @@ public final class AgentPages implements AutoCloseable {
         answers.forEach(answer -> pages.addAll(answer.getNow(List.of())));
         seen.pages().stream().filter(page -> recent(page) && pages.stream()
                 .noneMatch(other -> whose(other).equals(whose(page)))).forEach(pages::add);
-        return List.copyOf(pages);
+        return newest(pages);
+    }
+
+    /** An agent that has changed its node is known to both for a while. */
+    static List<JsonNode> newest(List<JsonNode> pages) {
+        return List.copyOf(pages.stream().collect(Collectors.toMap(AgentPages::whose, page -> page,
+                BinaryOperator.maxBy(Comparator.comparing(AgentPages::toldAt)), LinkedHashMap::new)).values());
     }
 
     /** A node that is slow once does not make its region's agent silent. */
     private boolean recent(JsonNode page) {
-        return Instant.parse(page.path("at").asText("1970-01-01T00:00:00Z")).isAfter(clock.instant().minus(OLD));
+        return toldAt(page).isAfter(clock.instant().minus(OLD));
+    }
+
+    private static Instant toldAt(JsonNode page) {
+        return Instant.parse(page.path("at").asText("1970-01-01T00:00:00Z"));
     }
 
     private static List<JsonNode> parsed(String json) {

@@ -3,6 +3,8 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import io.althing.web.Peers;
@@ -41,6 +43,20 @@ class AgentPagesTest {
         pages.tell(Town.EU, bytes("{\"name\":\"eu-1\"}"));
         pages.tell(Town.EU, bytes("{\"name\":\"eu-2\"}"));
         assertThat(pages.told()).contains("eu-1", "eu-2");
+    }
+
+    @Test
+    void an_agent_that_has_changed_its_node_is_shown_once_with_its_last_word() {
+        JsonNode before = page("eu-1", 1);
+        JsonNode now = page("eu-1", 2);
+        JsonNode other = page("eu-2", 1);
+
+        assertThat(AgentPages.newest(List.of(before, other, now, before))).containsExactly(now, other);
+    }
+
+    private static JsonNode page(String agent, int second) {
+        return JsonNodeFactory.instance.objectNode().put("region", "eu-west").put("name", agent).put("at",
+                Instant.ofEpochSecond(second).toString());
     }
 
     private static boolean knownAtFirstLook(List<URI> nodes) {
