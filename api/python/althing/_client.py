@@ -20,6 +20,10 @@ from ._records import Json, Rollback, Rollout, Version, rollout_of, version_of
 
 _POLL_SECONDS = 0.5
 _OUTAGE_SECONDS = 120
+_OTHER_REQUEST = (
+    "the key {key!r} was used for another change, or with other files, examples, metrics or lineage. Two exports of one"
+    " model can differ, so keep the file. Use the earlier version, or register this one under another name and key"
+)
 
 
 def _print(line: str) -> None:
@@ -100,7 +104,12 @@ class Client:
             # finds a region with a quorum: a partitioned one takes files that the others cannot fetch
             self._api.get(path)
             holders = {each: self._upload(each) for each in files}
-        registered = version_of(self._api.post(path + "/versions", body, key))
+        try:
+            registered = version_of(self._api.post(path + "/versions", body, key))
+        except Refused as error:
+            if error.type == "request-id-reused":
+                error.args = (_OTHER_REQUEST.format(key=key),)
+            raise
         self._gather(holders)
         return self._ready(registered, math.inf if timeout is None else timeout) if wait else registered
 
@@ -254,7 +263,10 @@ def _regions(regions: Iterable[str] | None) -> list[str] | None:
 
 
 def _lineage(lineage: Mapping[str, Any]) -> Json:
-    fields = _given(**lineage)
+    # subprocess.check_output gives a commit as bytes with a line end
+    fields: Json = {name: each.decode() if isinstance(each, bytes) else each for name, each in _given(**lineage).items()}
+    if isinstance(fields.get("code"), str):
+        fields["code"] = fields["code"].strip()
     parameters = fields.pop("parameters", {})
     lists: Json = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
     lists = {name: [items] if isinstance(items, str) else sorted(items) for name, items in lists.items()}

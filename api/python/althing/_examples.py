@@ -87,6 +87,14 @@ def _settle_width(output: Json, lengths: tuple[int, ...], schema: Json, own: Jso
     """Regions refuse a wrong number of dimensions. The file's wrong width stays, since the served version has it too."""
     name, told = output["name"], list(output["shape"][1:])
     words = f"'{name}' has the shape {output['shape']}, and the examples have rows of {math.prod(lengths)}"
+    if output["shape"][:1] != [-1]:
+        # after squeeze(), an output has no dimension of rows
+        if schema is own and not output["shape"] and all(each["shape"][:1] == [-1] for each in schema["inputs"]):
+            output["shape"] = [-1, *(length for length in lengths if length > 1)]
+            return
+        batches = {length for each in schema["inputs"] for length in each["shape"][:1]}
+        if any(math.prod(output["shape"]) == batch * math.prod(lengths) for batch in batches):
+            return
     if -1 in told:
         if any(-1 in each["shape"][1:] for each in schema["inputs"]):
             return
@@ -94,6 +102,8 @@ def _settle_width(output: Json, lengths: tuple[int, ...], schema: Json, own: Jso
         return
     elif schema is own and len(lengths) > len(told):
         output["shape"] = [-1, *lengths]
+        if output["datatype"] not in ("INT64", "BYTES"):
+            warnings.warn(f"{words}, so it is registered as {output['shape']}. If it is flat, give schema=", stacklevel=4)
         return
     elif any(each["name"] == name and each["shape"][1:] != told for each in own.get("outputs", [])):
         raise InvalidInput(f"{words}; give the true width in schema=")

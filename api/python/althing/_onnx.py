@@ -149,4 +149,6 @@ class Model:
         """How many the model's ZipMaps have; -1 unless they agree."""
         maps = [node for node in self._graph.all(1) if node.text(4) == "ZipMap"]
         counts = {sum(len(labels.all(9)) + labels.count_numbers(8) for labels in node.all(5)) for node in maps}
+        if 0 in counts:
+            raise InvalidInput("the model's ZipMap has no classes; export it with options={'zipmap': False}")
         return counts.pop() if len(counts) == 1 else -1

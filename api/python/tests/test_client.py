@@ -199,6 +199,21 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(schema["outputs"][0]["shape"], [-1, 3])
         self.assertRaises(althing.InvalidInput, _examples.as_file, {"inputs": [1.5], "outputs": [0]}, schema, schema)
 
+    def test_a_squeezed_output_has_rows_only_if_the_batch_is_open(self):
+        for batch, declared, answers, expected in (1, [4], ROWS, [4]), (1, [], [1, 2], []), (-1, [], [1, 2], [-1]):
+            sides = ("inputs", [batch, 4]), ("outputs", declared)
+            schema = {side: [{"name": "x", "datatype": "FP32", "shape": shape}] for side, shape in sides}
+            _examples.as_file({"inputs": ROWS, "outputs": answers}, schema, schema)
+            self.assertEqual(schema["outputs"][0]["shape"], expected)
+
+    def test_a_commit_is_taken_as_git_prints_it_and_a_repeat_with_another_says_what_must_be_equal(self):
+        self.client.create_model(self.model)
+        usual = {"examples": EXAMPLES, "wait": False, "key": "register-42"}
+        version = self.client.register(self.model, "v1", CLASSIFIER, lineage={"code": b"4f2a9c1\n"}, **usual)
+        self.assertEqual(version.lineage["code"], "4f2a9c1")
+        with self.assertRaisesRegex(althing.Refused, "other files, examples, metrics or lineage"):
+            self.client.register(self.model, "v1", CLASSIFIER, **usual)
+
     def test_a_given_width_must_be_that_of_the_examples_or_of_the_file(self):
         schema = _files.declared(CLASSIFIER)
         output = schema["outputs"][1]
