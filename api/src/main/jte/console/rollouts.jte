@@ -6,6 +6,7 @@
 <form autocomplete="off" class="search" role="search" action="/console/rollouts">
 <label>Search <input name="q" value="${page.search().text("q")}"></label>
 <label>Model, whole name <input name="model" value="${page.search().text("model")}"></label>
+@template.console.field(label = "Version, whole name", name = "version", search = page.search())
 @template.console.choice(label = "Region", name = "region", choices = page.regions(), search = page.search())
 @template.console.choice(label = "State", name = "state", choices = page.states(), search = page.search())
 <label>Model's owner <input name="owner" value="${page.search().text("owner")}"></label>

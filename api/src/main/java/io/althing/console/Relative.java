@@ -9,8 +9,10 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +24,10 @@ import java.util.stream.Stream;
 public record Relative(String kind, String words, Optional<String> address) {
     private static final int MOST = 10;
 
-    static List<Relative> madeOf(RegistryState state, ModelVersion version) {
+    /** @param named when the version that now has the name of the parent had that name */
+    static List<Relative> madeOf(RegistryState state, ModelVersion version, Predicate<Instant> named) {
         Lineage lineage = version.lineage();
-        return Stream.of(lineage.parent().stream().map(parent -> parent(state, version, parent)),
+        return Stream.of(lineage.parent().stream().map(parent -> parent(state, version, parent, named)),
                 lineage.base().stream().map(base -> version("base", version, new VersionRef(version.model(), base))),
                 lineage.allComponents().stream().sorted().map(part -> version("components", version, part.ref())),
                 lineage.allFeatures().stream().sorted().map(set -> shared("feature sets", "features", set.value())),
@@ -39,15 +42,18 @@ public record Relative(String kind, String words, Optional<String> address) {
      * Until the index is complete, children are looked for among a few versions.
      *
      * @param newest the model's newest versions, and {@code more} whether it has others
+    * @param named when the version had its present name
      */
-    static List<Relative> madeFrom(RegistryState state, ModelVersion version, List<String> newest, boolean more) {
+    static List<Relative> madeFrom(RegistryState state, ModelVersion version, List<String> newest, boolean more,
+            Predicate<Instant> named) {
         Dependency itself = Dependency.on(version.model(), version.version());
         boolean indexed = Index.complete(state);
         Stream<VersionRef> children = (indexed
                 ? Index.children(state, version.version(), version.model() + "/")
                 : newest.stream().map(name -> Table.key(version.model(), name)))
                 .flatMap(key -> state.get(Table.VERSIONS, key).stream())
-                .filter(other -> isParent(version, other)).map(child -> new VersionRef(child.model(), child.version()));
+                .filter(other -> isParent(version, other, named))
+                .map(child -> new VersionRef(child.model(), child.version()));
         String ofModel = "model=" + version.model();
         return Stream.of(
                 some("children", version, children, ofModel + "&parent=" + version.version(),
@@ -66,16 +72,16 @@ public record Relative(String kind, String words, Optional<String> address) {
                         .filter(link -> incomplete || first.size() > MOST));
     }
 
-    /** A later version may have taken the parent's name. */
-    private static boolean isParent(ModelVersion parent, ModelVersion child) {
+    /** Another version may have taken the parent's name. */
+    private static boolean isParent(ModelVersion parent, ModelVersion child, Predicate<Instant> named) {
         return child.lineage().parent().equals(Optional.of(parent.version()))
                 && !parent.version().equals(child.version())
-                && !parent.createdAt().isAfter(child.createdAt());
+                && !parent.createdAt().isAfter(child.createdAt()) && named.test(child.createdAt());
     }
 
-    private static Relative parent(RegistryState state, ModelVersion child, VersionId name) {
+    private static Relative parent(RegistryState state, ModelVersion child, VersionId name, Predicate<Instant> named) {
         var ref = new VersionRef(child.model(), name);
-        return state.get(Table.VERSIONS, ref.key()).filter(parent -> isParent(parent, child)).isPresent()
+        return state.get(Table.VERSIONS, ref.key()).filter(parent -> isParent(parent, child, named)).isPresent()
                 ? version("parent", child, ref)
                 : new Relative("parent", name + " (renamed or deleted)", Optional.empty());
     }

@@ -4,6 +4,7 @@ import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.registry.Event;
 import io.althing.registry.VersionRef;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,19 +16,33 @@ import java.util.stream.Stream;
 record Renames(LogWalk log) {
     private static final int MOST = 10;
 
+    private record Former(VersionRef name, Instant until) {}
+
     /** The names that the version has had since this audit entry, the latest first. */
     List<VersionRef> former(VersionRef present, long since) {
-        List<VersionRef> names = new ArrayList<>();
+        return names(present, since).stream().map(Former::name).distinct().filter(other -> !other.equals(present))
+                .toList();
+    }
+
+    /** At which times of its life the version had its present name, whatever its model was called. */
+    Predicate<Instant> named(VersionRef present) {
+        List<Former> earliestFirst = names(present, 0).reversed();
+        return time -> earliestFirst.stream().filter(former -> former.until().isAfter(time)).findFirst()
+                .map(Former::name).orElse(present).version().equals(present.version());
+    }
+
+    private List<Former> names(VersionRef present, long since) {
+        List<Former> names = new ArrayList<>();
         Optional<LogWalk.Found<?>> rename = leadingTo(present, Optional.empty());
         VersionRef name = present;
         while (rename.isPresent() && index(rename.get()) > since && names.size() < MOST) {
             name = rename.get().event() instanceof Event.ModelRenamed model
                     ? new VersionRef(model.model(), name.version())
                     : new VersionRef(name.model(), ((Event.VersionRenamed) rename.get().event()).version());
-            names.add(name);
+            names.add(new Former(name, rename.get().happened().time()));
             rename = leadingTo(name, Optional.of(index(rename.get()) - 1));
         }
-        return names.stream().distinct().filter(other -> !other.equals(present)).toList();
+        return names;
     }
 
     private Optional<LogWalk.Found<?>> leadingTo(VersionRef name, Optional<Long> start) {

@@ -10,7 +10,6 @@ import io.althing.http.ProblemException;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
-import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -18,6 +17,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Rollout.State;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.rules.Segments;
 import io.althing.search.AuditSearch;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  */
 public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Line> rollouts,
         Optional<String> next, String fault, String unread) {
-    static final List<String> FIELDS = List.of("q", "model", "region", "state", "owner", "since", "until");
+    static final List<String> FIELDS = List.of("q", "model", "version", "region", "state", "owner", "since", "until");
     private static final int PAGE = 50;
     private static final int SCAN = 500;
     private static final String REQUESTED = AuditEntryCodec.eventType(Event.RolloutRequested.class);
@@ -75,7 +75,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     /** What to ask the log for. */
     private AuditSearch.Query query() {
         Period days = search.days();
-        EntryFilter requests = EntryFilter.ALL.with(EntryField.EVENT, REQUESTED).between(days.since(), days.until());
+        EntryFilter all = EntryFilter.ALL.with(EntryField.EVENT, REQUESTED).between(days.since(), days.until());
+        EntryFilter requests = search.get("version").map(version -> all.with(EntryField.VERSION, version)).orElse(all);
         return new AuditSearch.Query(
                 search.get("model").map(model -> requests.with(EntryField.MODEL, model)).orElse(requests),
                 AuditSearch.Order.NEWEST_FIRST, search.fromIndex(), PAGE + 1);
@@ -154,6 +155,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         return search.finds("q", rollout.model().value(), rollout.version().value(), rollout.id().value(),
                 rollout.requestedBy(), String.join(" ", rollout.requesters()), rollout.reason(), rollout.why(),
                 causes(state, rollout), search.get("q").flatMap(text -> quarantine(state, rollout)).orElse(""))
+                && search.get("version").stream().allMatch(rollout.version().value()::equals)
                 && search.get("region").stream()
                         .allMatch(region -> rollout.scope().stream().map(Region::value).anyMatch(region::equals))
                 && search.get("state").stream().allMatch(words -> Stream.of(Standing.values())
@@ -165,7 +167,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     private static Optional<String> quarantine(RegistryState state, Rollout rollout) {
         return Standing.SUCCEEDED.states.contains(rollout.state()) || rollout.state() == State.ABORTED
                 ? state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
-                        .flatMap(ModelVersion::quarantine)
+                        .flatMap(version -> Segments.quarantine(state, version))
                 : Optional.empty();
     }
 

@@ -22,6 +22,7 @@ import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -138,8 +140,10 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 .map(name -> name.isEmpty() ? "Name two versions." : model + " has no version " + name + ".")
                 .orElse("");
         List<Column> columns = names.stream().flatMap(name -> find.apply(name).stream())
-                .map(version -> new Column(new VersionEntries(state).of(version), Relative.madeOf(state, version),
-                        Relative.madeFrom(state, version, List.of(), true), Optional.empty(), List.of(), List.of()))
+                .map(version -> new Column(new VersionEntries(state).of(version),
+                        Relative.madeOf(state, version, time -> true),
+                        Relative.madeFrom(state, version, List.of(), true, time -> true), Optional.empty(), List.of(),
+                        List.of()))
                 .toList();
         return ModelPage.of(state, model, layout).filter(known -> names.size() > 1 || fault.isEmpty())
                 .map(known -> new VersionsPage(known, columns,
@@ -167,12 +171,20 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         List<RolloutId> ids = log.back(Event.RolloutRequested.class, own, Optional.empty()).map(LogWalk.Found::event)
                 .filter(request -> request.version().equals(version.version())).limit(ROLLOUTS)
                 .map(Event.RolloutRequested::rollout).toList();
-        List<VersionRef> formerly = new Renames(log).former(new VersionRef(model(), version.version()),
+        var renames = new Renames(log);
+        var ref = new VersionRef(model(), version.version());
+        Predicate<Instant> named = renames.named(ref);
+        Predicate<Instant> parentNamed = version.lineage().parent()
+                .map(name -> renames.named(new VersionRef(model(), name))).orElse(time -> true);
+        List<VersionRef> formerly = renames.former(ref,
                 registered.map(found -> found.happened().auditIndex()).orElse(0L));
-        return store.read(new Consistency.Local(), state -> new Column(column.entry(), column.madeOf(),
-                Relative.madeFrom(state, version, newest, more), registered.map(LogWalk.Found::happened), formerly,
-                ids.stream().flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
-                        .filter(rollout -> RolloutList.belongs(rollout, parent.model())).toList()))
+        return store
+                .read(new Consistency.Local(),
+                        state -> new Column(column.entry(), Relative.madeOf(state, version, parentNamed),
+                                Relative.madeFrom(state, version, newest, more, named),
+                                registered.map(LogWalk.Found::happened), formerly,
+                                ids.stream().flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
+                                        .filter(rollout -> RolloutList.belongs(rollout, parent.model())).toList()))
                 .join().value();
     }
 

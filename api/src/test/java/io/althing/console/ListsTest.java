@@ -183,8 +183,8 @@ class ListsTest {
             assertThat(page("/console/" + address)).doesNotContain(FIRST, "What served where", "Success in the last");
         }
         assertThat(page("/console/models/figures/versions/v1")).contains("as digits v1",
-                "/console/rollouts?q=digits+v1");
-        assertThat(listed("/console/rollouts?q=digits+v1")).containsExactly(FIRST);
+                "/console/rollouts?q=digits&amp;version=v1");
+        assertThat(listed("/console/rollouts?q=digits&version=v1")).containsExactly(FIRST);
     }
 
     @Test

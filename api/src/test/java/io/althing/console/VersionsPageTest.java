@@ -78,6 +78,32 @@ class VersionsPageTest {
     }
 
     @Test
+    void a_version_that_takes_a_parents_name_does_not_become_the_parent() {
+        Command.RegisterVersion plain = Town.version(new VersionId("child"));
+        region.propose(Town.OPERATOR,
+                new Command.RegisterVersion(Town.DIGITS, plain.version(), "", plain.artifacts(), plain.ioSchema(),
+                        new Lineage(Optional.empty(), Optional.empty(), Optional.of(Town.V2), Optional.empty(),
+                                Optional.empty(), new TreeMap<>()),
+                        new TreeMap<>()));
+        assertThat(page("/console/models/digits/versions/v2")).contains(">children<");
+
+        region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V2, new VersionId("old")));
+        region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V1, Town.V2));
+
+        assertThat(page("/console/models/digits/versions/child")).contains("v2 (renamed or deleted)");
+        assertThat(page("/console/models/digits/versions/v2")).doesNotContain(">children<");
+    }
+
+    @Test
+    void the_rollouts_of_a_version_are_found_by_its_whole_name() {
+        String first = Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+        String second = Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 0);
+
+        assertThat(page("/console/rollouts?model=digits&version=v1")).contains(first).doesNotContain(second);
+        assertThat(page("/console/rollouts?version=v")).doesNotContain(first, second);
+    }
+
+    @Test
     void a_difference_keeps_all_its_whole_digits() {
         assertThat(new VersionsPage.Fact("rows", List.of("1234567", "2469135"), true).change()).isEqualTo("+1234568");
         assertThat(new VersionsPage.Fact("auc", List.of("0.5", "0.376543211"), true).change()).isEqualTo("-0.123457");
