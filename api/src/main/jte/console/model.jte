@@ -4,7 +4,7 @@
 <div class="heading"><h1>${page.model().name().value()}@if(page.entry().title().isPresent()) <small>${page.entry().title().get()}</small>@endif</h1>
 @template.console.edits(address = "/console/models/" + page.model().name())</div>
 <p class="lead">${page.model().description()}</p>
-@if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${tag.getValue()}</span> @endfor</p>@endif
+@if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${io.althing.console.Pairs.visible(tag.getValue())}</span> @endfor</p>@endif
 @if(page.segments().held().isPresent())
 !{var held = page.segments().held().get();}
 <p>The segment ${held.name()} of <a href="/console/models/${held.model().value()}">${held.model().value()}</a>: in each region that serves both, this model answers the users whose ${held.attribute()} is ${String.join(" or ", held.values())}.</p>

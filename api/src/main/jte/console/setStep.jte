@@ -11,7 +11,7 @@
 !{var proposal = file.proposal().get();}
 <p class="note">Proposed by ${proposal.entry().who()}@if(proposal.commit().isPresent()) from commit <code>${proposal.commit().get().brief()}</code>@endif at @template.console.time(at = proposal.entry().time()), <a href="/console/audit/${proposal.entry().auditIndex()}">entry ${proposal.entry().auditIndex()}</a>.</p>
 @endif
-@if(step.from() == 0 && !file.changes().isEmpty())<details><summary>What differs from the built-in values</summary>@template.console.changes(changes = file.changes(), before = "Set 0", after = "Set " + step.to())</details>
+@if(step.from() == 0 && !file.changes().isEmpty())<details id="built-in-${step.to()}-${step.files().indexOf(file)}"><summary>What differs from the built-in values</summary>@template.console.changes(changes = file.changes(), before = "Set 0", after = "Set " + step.to())</details>
 @elseif(!file.changes().isEmpty())@template.console.changes(changes = file.changes(), before = "Set " + step.from(), after = "Set " + step.to())
 @elseif(file.before().isPresent() && file.after().isPresent())<p class="empty">No value differs.</p>@endif
 @if(texts && file.proposal().isPresent())<p class="note">The file of set ${step.to()}:</p><pre>${file.proposal().get().text()}</pre>@endif

@@ -21,7 +21,13 @@ public record Pairs(List<String> shown, int more) {
     /** @param asked what the reader searches for; names in it come first */
     public static Pairs of(Map<String, String> all, String asked) {
         return new Pairs(all.keySet().stream().sorted(Comparator.comparing(name -> !names(asked, name))).limit(MOST)
-                .map(name -> name + "=" + brief(all.getOrDefault(name, ""))).toList(), Math.max(0, all.size() - MOST));
+                .map(name -> name + "=" + brief(visible(all.getOrDefault(name, "")))).toList(),
+                Math.max(0, all.size() - MOST));
+    }
+
+    /** Policies select by a tag's exact value, so white space around it must show. */
+    public static String visible(String value) {
+        return value.equals(value.strip()) ? value : '"' + value.replace("\n", "\\n").replace("\r", "\\r") + '"';
     }
 
     private static boolean names(String asked, String name) {

@@ -16,8 +16,11 @@ import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.PolicyRules;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -62,7 +65,7 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
     private record Active(RegistryState state, PolicyLanguage language) {
         PolicyCheck global(GlobalPolicy policy, Blob text, Optional<Sha256> proposed) {
             List<FieldFault> own = PolicyRules.faults(policy, regions());
-            return new PolicyCheck(faults(own),
+            return new PolicyCheck(faults(own, text),
                     PolicyRules.faults(files(), policy, regions()).stream().filter(fault -> !own.contains(fault))
                             .map(Active::words).toList(),
                     language.changes(Policies.global(state, set()), policy),
@@ -122,8 +125,18 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
             return regions().stream().map(region -> Policies.region(state, set(), region)).toList();
         }
 
-        private static List<Fault> faults(List<FieldFault> faults) {
-            return faults.stream().map(fault -> new Fault(0, words(fault))).toList();
+        private static List<Fault> faults(List<FieldFault> faults, Blob text) {
+            return faults.stream().map(fault -> new Fault(line(fault, text), words(fault))).toList();
+        }
+
+        /** The first line with the faulty value, from the field's name on; 0 if there is none. */
+        private static int line(FieldFault fault, Blob text) {
+            List<String> lines = new String(text.bytes(), StandardCharsets.UTF_8).lines()
+                    .map(line -> line.replaceFirst("(^|\\s)#.*", "")).toList();
+            String name = fault.field().substring(fault.field().lastIndexOf('.') + 1);
+            Pattern value = Pattern.compile("(?<![\\w-])" + Pattern.quote(fault.value()) + "(?![\\w-])");
+            return IntStream.range(0, lines.size()).dropWhile(i -> !lines.get(i).contains(name))
+                    .filter(i -> value.matcher(lines.get(i)).find()).findFirst().orElse(-1) + 1;
         }
 
         private static String words(FieldFault fault) {

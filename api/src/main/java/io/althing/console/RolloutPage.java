@@ -17,6 +17,7 @@ import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
 import io.althing.registry.rules.Questions;
+import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                     .anyMatch(part -> part.step() >= 0
                             || state.get(Table.SERVED, Table.key(rollout.model(), part.region(), version)).isPresent());
             return hadUsers && state.get(Table.VERSIONS, Table.key(rollout.model(), version))
-                    .filter(row -> row.quarantine().isEmpty()).isPresent() ? MAY_RETURN : GONE;
+                    .filter(row -> Segments.quarantine(state, row).isEmpty()).isPresent() ? MAY_RETURN : GONE;
         }
     }
 
@@ -153,11 +154,12 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                 : "The analysis in " + regions + " goes on measuring.";
     }
 
-    /** The revision on the page, for what a person decides by what it shows; empty for what stops the rollout whatever it does by now. */
+    /** The revision on the page, for what a person decides by what it shows; empty for a stop, and for an approval, which counts beside those of others. */
     public String seen(Action action) {
-        return action.path().endsWith("/abort") || action.path().endsWith("/pause") || action.name().equals("Reject")
-                ? ""
-                : Long.toString(journey.rollout().revision());
+        return action.path().endsWith("/abort") || action.path().endsWith("/pause")
+                || action.path().endsWith("/approve")
+                        ? ""
+                        : Long.toString(journey.rollout().revision());
     }
 
     /**

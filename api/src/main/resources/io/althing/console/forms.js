@@ -116,7 +116,7 @@ function pairs(name) {
     // a metric's value is a number, while its name may be recall@fpr=0.01
     const [, key, value] = line.match(name === 'metrics' ? /^([^=].*?)\s*=\s*([^=]*)$/ : /^([^=]+?)\s*=\s*(.*)$/) ?? [];
     if (!key) throw new Error(`The line "${line}" of the ${name} is not NAME=VALUE`);
-    if (/^[^=]+=[^=([{"']*,\s*[\w.-]+\s*=/.test(line)) throw new Error(`The line "${line}" has several ${name}; write each on its own line`);
+    if (/^[^=]+=[^=([{"']*,\s*[\w.-]+\s*=/.test(line) || /^[\w.-]+=[\w.+-]+(;?\s+[\w.-]+=\S+)+$/.test(line)) throw new Error(`The line "${line}" has several ${name}; write each on its own line`);
     if (name === 'metrics' && /^-?\d+,\d+$/.test(value)) throw new Error(`Searches cannot compare ${value}; write ${key} without a comma, with a decimal point if it needs one`);
     if (name === 'metrics' && /=[^\s;]*[\s;]/.test(key)) throw new Error(`The line "${line}" has several metrics; write each on its own line`);
     if (name === 'metrics' && /^[-+.\de]+\s*[,;%]$/.test(value)) throw new Error(`Searches cannot compare "${value}"; write ${key} as a number alone`);
@@ -265,7 +265,7 @@ function edit() {
   const changed = input => input && input.value !== input.defaultValue;
   onSubmit(async () => {
     const rows = [...form.querySelectorAll('.tag')].map(row => ({key: row.dataset.key, text: row.querySelector('textarea'), removed: row.querySelector('input').checked}));
-    const tags = {...Object.fromEntries(rows.filter(row => !row.removed && changed(row.text)).map(row => [row.key, row.text.value])), ...pairs('tags')};
+    const tags = {...Object.fromEntries(rows.filter(row => !row.removed && changed(row.text)).map(row => [row.key, row.text.value.trim()])), ...pairs('tags')};
     const untag = rows.filter(row => row.removed && !Object.hasOwn(tags, row.key)).map(row => row.key);
     const texts = ['description', 'owner'].filter(name => changed(form.elements[name])).map(name => [name, field(name)]);
     if (texts.length || untag.length || Object.keys(tags).length) await change('PATCH', `/v1${path}`, {...Object.fromEntries(texts), tags, untag}, asShown());
@@ -381,13 +381,14 @@ function editPolicy() {
   // the other file that the question on the screen is about
   let questioned;
   let warned;
+  const cutOff = () => document.querySelector('#cut-off').textContent.trim();
   text.value = draft.text;
 
   async function check() {
     const asked = text.value;
     const {status, said} = await ask('POST', '/console/policies/check', {...region && {region}, text: asked});
     if (!said?.faults) throw status ? refusal(status, said) : new Error('This node does not answer');
-    if (warned === null) warned = undefined;
+    if (warned === null && !cutOff()) warned = undefined;
     // a try without an answer may have proposed this text
     if (said.proposed === said.typed) {
       draft.base = said.proposed;
@@ -417,7 +418,8 @@ function editPolicy() {
   form.querySelector('#download').addEventListener('click', async event => {
     if (event.detail > 1) return;
     // the text must be savable without a node, too
-    const {proposed = '', typed, why} = await Promise.race([check(), new Promise((_, late) => setTimeout(late, 3000))]).catch(error => ({proposed: null, why: error?.message.split('. ')[0]}));
+    const current = check().then(said => cutOff() ? {...said, proposed: null, why: 'This node is cut off from the others'} : said);
+    const {proposed = '', typed, why} = await Promise.race([current, new Promise((_, late) => setTimeout(late, 3000))]).catch(error => ({proposed: null, why: error?.message.split('. ')[0]}));
     const unseen = proposed !== draft.base && proposed !== warned;
     warned = proposed;
     const news = proposed === null ? `${why ?? 'This node does not answer'}, so another file may have been proposed unnoticed` : CHANGED;

@@ -45,10 +45,13 @@ class EditFormsTest {
     void an_edit_keeps_the_other_tags_and_does_not_overwrite_a_later_change() throws Exception {
         browser.follow("Edit");
         browser.type("[name=owner]", "growth");
-        browser.type("[data-key=tier] textarea", "2");
+        browser.type("[data-key=tier] textarea", "2 ");
         browser.type("[name=tags]", "team=risk, tier=1");
         browser.press("Save");
         browser.await("document.body.innerText.includes('write each on its own line')");
+        browser.type("[name=tags]", "team=risk tier=1");
+        browser.press("Save");
+        browser.await("document.body.innerText.includes('team=risk tier=1\" has several')");
         browser.type("[name=tags]", "team = risk");
         browser.value("document.querySelector('[data-key=old] input').click()");
         browser.press("Save");
@@ -57,6 +60,7 @@ class EditFormsTest {
                 .join().value().orElseThrow();
         assertThat(saved.model().owner()).isEqualTo("growth");
         assertThat(saved.tags()).isEqualTo(Map.of("kept", "\na\r\nb ", "tier", "2", "team", "risk"));
+        assertThat(browser.text()).contains("kept=\"");
 
         browser.follow("Edit");
         region.as(Town.ADMIN).patch("/v1/models/digits", "{\"description\": \"theirs\"}");

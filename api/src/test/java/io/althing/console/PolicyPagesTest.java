@@ -105,6 +105,19 @@ class PolicyPagesTest {
     }
 
     @Test
+    void a_region_that_does_not_exist_is_a_fault_of_its_line() {
+        Blob text = Blob.of(
+                "spec:\n  waves: # eu-wset\n  - [ap-south, eu-west]\n  - [eu-wset]".getBytes(StandardCharsets.UTF_8));
+        var reading = new Reading.ForAll(Policies.builtInGlobal(List.of(Town.AP, Town.EU, new Region("eu-wset"))));
+
+        assertThat(region.store()
+                .read(new Consistency.Local(),
+                        state -> PolicyCheck.of(state, Optional.empty(), text, reading, new StoredPolicies()))
+                .join().value().faults())
+                .anyMatch(fault -> fault.line() == 4 && fault.words().contains("eu-wset"));
+    }
+
+    @Test
     void a_regions_file_is_checked_against_the_other_files_and_must_be_its_own() {
         var waiting = new Reading.ForRegion(
                 Papers.regionPolicy(Town.AP).with(new RegionPolicy.Gates(0, 70_000, List.of(),
