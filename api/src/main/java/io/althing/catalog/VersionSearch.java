@@ -103,11 +103,19 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                     + madeOf.dataset().map(Sha256::value).orElse("") + " "
                     + Stream.concat(metrics.stream(), parameters.stream()).map(Condition::name)
                             .collect(Collectors.joining(" ")));
-            model.map(Stream::of).orElseGet(() -> TableScan.of(state, Table.MODELS, "")
-                    .filter(row -> mayContribute(state, row, selection)).map(Model::name))
-                    .forEach(one -> state.scan(Table.VERSIONS, one + "/", Optional.empty(), hint)
-                            .map(RegistryState.Row::value).forEach(each));
+            Stream<String> prefixes = model.isPresent() || needsAllModels(state)
+                    ? Stream.of(ofModel)
+                    : TableScan.of(state, Table.MODELS, "")
+                            .filter(row -> mayContribute(state, row, selection)).map(row -> row.name() + "/");
+            prefixes.forEach(prefix -> state.scan(Table.VERSIONS, prefix, Optional.empty(), hint)
+                    .map(RegistryState.Row::value).forEach(each));
         }
+    }
+
+    /** Then one scan is quicker than one for each model. With an index, the newest first are scanned only if few match. */
+    private boolean needsAllModels(RegistryState state) {
+        return created.equals(Period.ALWAYS)
+                && (order.by() == Order.By.METRIC || (order.equals(Order.NEWEST_FIRST) && Index.complete(state)));
     }
 
     /** Whether the index has named all candidates. */
