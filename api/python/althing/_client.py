@@ -20,10 +20,6 @@ from ._records import Json, Rollback, Rollout, Version, rollout_of, version_of
 
 _POLL_SECONDS = 0.5
 _OUTAGE_SECONDS = 120
-_OTHER_REQUEST = (
-    "the key {key!r} was used for another change, or with other files, examples, metrics or lineage. Two exports of one"
-    " model can differ, so keep the file. Use the earlier version, or register this one under another name and key"
-)
 
 
 def _print(line: str) -> None:
@@ -107,8 +103,7 @@ class Client:
         try:
             registered = version_of(self._api.post(path + "/versions", body, key))
         except Refused as error:
-            if error.type == "request-id-reused":
-                error.args = (_OTHER_REQUEST.format(key=key),)
+            error.args = (_explained(error, body, key),)
             raise
         self._gather(holders)
         return self._ready(registered, math.inf if timeout is None else timeout) if wait else registered
@@ -260,6 +255,20 @@ def _regions(regions: Iterable[str] | None) -> list[str] | None:
     if not names:
         raise InvalidInput("regions is empty; name regions, or leave it out to mean all")
     return names
+
+
+def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:
+    if refusal.type == "request-id-reused":
+        return (
+            f"the key {key!r} was used for another change, or with other files, examples, metrics or lineage. Two exports of"
+            " one model can differ, so keep the file. Use the earlier version, or register this one under another name and key"
+        )
+    # the registry counts them in the order of their names
+    place = re.fullmatch(r"(metrics|lineage\.parameters)\[(\d+)\]", refusal.field)
+    if not place:
+        return str(refusal)
+    names = sorted(registration["metrics"] if place[1] == "metrics" else registration["lineage"]["parameters"])
+    return str(refusal).replace(refusal.field, f"{place[1]}[{names[int(place[2])][:80]!r}]")
 
 
 def _lineage(lineage: Mapping[str, Any]) -> Json:

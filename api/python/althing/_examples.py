@@ -77,9 +77,9 @@ def _input_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
 
 def _output_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
     """The shapes that files declare for outputs are often wrong."""
-    fractions = any(isinstance(each, float) and each % 1 > 0 for each in values)
-    if tensor["datatype"] in ("INT64", "BYTES") and len(values) > 1 and fractions:
-        return "holds fractions, and the model answers classes there; give outputs as a dict by name"
+    fractions = any(isinstance(each, float) and 0.001 < each % 1 < 0.999 for each in values)
+    if tensor["datatype"] in ("INT64", "BYTES") and fractions:
+        return "holds fractions, and the model answers classes there; give predict(X), or a dict by name with all columns"
     return None
 
 
@@ -107,7 +107,11 @@ def _settle_width(output: Json, lengths: tuple[int, ...], schema: Json, own: Jso
         return
     elif any(each["name"] == name and each["shape"][1:] != told for each in own.get("outputs", [])):
         raise InvalidInput(f"{words}; give the true width in schema=")
-    warnings.warn(f"{words}, so a later version with another width is not refused; see docs/ONNX.md", stacklevel=4)
+    warnings.warn(
+        f"{words}. If they lack columns of the answer, the rollout will fail. If the file declares a wrong width, a later"
+        " version with another width is not refused; see docs/ONNX.md",
+        stacklevel=4,
+    )
 
 
 def _lengths(row: Any) -> list[int]:

@@ -214,6 +214,16 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.Refused, "other files, examples, metrics or lineage"):
             self.client.register(self.model, "v1", CLASSIFIER, **usual)
 
+    def test_a_parameter_that_is_too_long_is_named(self):
+        self.client.create_model(self.model)
+        lineage = {"parameters": {"vocabulary": "x" * 5000, "alpha": 1, "penalty": "l2"}}
+        with self.assertRaisesRegex(althing.Refused, "vocabulary"):
+            self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES, lineage=lineage)
+
+    def test_probabilities_in_place_of_classes_are_refused(self):
+        with self.assertRaisesRegex(althing.InvalidInput, "answers classes"):
+            self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": ROWS, "outputs": [0.2, 0.9]})
+
     def test_a_given_width_must_be_that_of_the_examples_or_of_the_file(self):
         schema = _files.declared(CLASSIFIER)
         output = schema["outputs"][1]
