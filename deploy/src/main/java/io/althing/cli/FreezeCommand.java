@@ -68,11 +68,13 @@ final class FreezeCommand implements Callable<Integer> {
             throw UserError.usage("say until when and why, as in `althing freeze --until monday --reason weekend`;"
                     + " --list shows the freezes");
         }
-        if (System.getenv().getOrDefault("TZ", "").contains(",")) {
+        String zone = System.getenv().getOrDefault("TZ", "");
+        // Java takes today's offset for a path or a rule
+        if (zone.matches(".*([,/]|[0-9][A-Za-z]).*") && ZoneId.systemDefault().getId().startsWith("GMT")) {
             spec.commandLine().getErr().println(
                     "warning: the summer time rules in TZ are not read, so times have today's offset; name the zone, as in TZ=Europe/Berlin");
         }
-        if (System.getenv().getOrDefault("TZ", "").matches("GMT[+-]0?[1-9].*")) {
+        if (zone.matches("GMT[+-]0?[1-9].*")) {
             spec.commandLine().getErr().println(
                     "warning: Java reads the sign in TZ the other way than your shell; name the zone, as in TZ=Europe/Berlin");
         }

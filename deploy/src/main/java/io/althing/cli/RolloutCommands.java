@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -116,15 +117,15 @@ final class RolloutCommands {
         }
     }
 
-    /** A frozen rollout is "running", too. */
+    /** A frozen rollout is "running", too. The wait of a failing monitoring names its freeze. */
     private static void warnOfFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
-        if (!Views.text(rollout, "state").equals("running")) {
+        if (!Set.of("running", "monitoring").contains(Views.text(rollout, "state"))) {
             return;
         }
         try {
             client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json().path("waits")
                     .valueStream()
-                    .filter(wait -> Views.text(wait, "rule").equals("frozen"))
+                    .filter(wait -> Set.of("frozen", "failing").contains(Views.text(wait, "rule")))
                     .map(wait -> "warning: " + Views.text(wait, "detail"))
                     .distinct().forEach(cluster::progress);
         } catch (UserError unanswered) {
