@@ -86,8 +86,10 @@ public record StoryLine(Happened entry, List<Link> links) {
                 Stream.of(new Link("policy set " + e.policySet(), "/console/policies/compare?b=" + e.policySet()));
             case Event.RegionPolicyProposed e -> Stream.of(new Link("policies", "/console/policies"));
             case Event.GlobalPolicyProposed e -> Stream.of(new Link("policies", "/console/policies"));
+            case Event.CandidateAssembled e -> Stream.of(new Link("policies", "/console/policies"));
+            case Event.CandidateVoted e -> Stream.of(new Link("policies", "/console/policies"));
             case Event.CandidateRejected e -> Stream.of(new Link("policies", "/console/policies"));
             default -> Stream.<Link>empty();
-        });
+        }).distinct();
     }
 }

@@ -4,6 +4,7 @@ import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.GitCommit;
+import io.althing.registry.PolicySet;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
@@ -80,6 +81,12 @@ public final class Words {
                         + (keys.size() > 10 ? ", …" : "");
     }
 
+    private static String objections(PolicySet.PolicyVote vote) {
+        return vote.objections().stream()
+                .map(each -> each.field() + " of " + each.region() + " is " + each.value() + " (" + each.bound() + ")")
+                .collect(Collectors.joining("; "));
+    }
+
     private static String version(Optional<VersionId> version) {
         return version.map(VersionId::value).orElse("nothing");
     }
@@ -123,14 +130,17 @@ public final class Words {
             case Event.VersionReady e -> Optional.of(e.model() + " " + e.version() + " is ready");
             case Event.VersionQuarantined e ->
                 Optional.of(e.model() + " " + e.version() + " quarantined" + because(e.why()));
-            case Event.VersionCleared e -> Optional.of(e.model() + " " + e.version() + " is no longer quarantined");
+            case Event.VersionCleared e ->
+                Optional.of(e.model() + " " + e.version() + " is no longer quarantined" + because(e.why()));
             case Event.AliasMoved e -> Optional.of(e.model() + ": " + e.alias() + " is " + e.version());
             case Event.PolicySetActivated e -> Optional.of("the regions agreed on their policies");
             case Event.CandidateRejected e -> Optional.of("policies not agreed on" + because(e.why()));
             case Event.RolloutRequested e ->
                 Optional.of("rollout of " + e.model() + " " + e.version() + " requested by " + e.requestedBy()
-                        + in(e.commit()) + (e.state() == Rollout.State.AWAITING_APPROVAL ? "; it needs approval" : ""));
-            case Event.RolloutApproved e -> Optional.of("approved by " + e.approval().by());
+                        + in(e.commit()) + (e.state() == Rollout.State.AWAITING_APPROVAL ? "; it needs approval" : "")
+                        + (e.reason().isBlank() ? "" : "; reason: " + e.reason()));
+            case Event.RolloutApproved e ->
+                Optional.of("approved by " + e.approval().by() + because(e.approval().comment()));
             case Event.RolloutMoved e -> Optional.of("rollout " + of(e.state()) + because(e.why()));
             case Event.RegionAdvanced e -> Optional.of(e.region() + (e.promoted()
                     ? " promoted"
@@ -146,7 +156,7 @@ public final class Words {
             case Event.RolloutsUnfrozen e -> Optional.of("freeze " + e.freeze() + " is lifted"
                     + (e.models().isEmpty() ? "" : " for " + String.join(", ", e.models())) + because(e.why()));
             case Event.WindowPassed e -> Optional.of(e.region() + " goes on outside its windows" + because(e.why()));
-            case Event.PauseLifted e -> Optional.of(e.region() + ": a person ended the pause");
+            case Event.PauseLifted e -> Optional.of(e.region() + ": a person ended the pause" + because(e.why()));
             case Event.RegionRolledBack e when e.gradual() -> Optional.of(
                     e.region() + " rolls back, in steps if its policy has a gradual rollback" + because(e.why()));
             case Event.RegionRolledBack e -> Optional.of(e.region() + " rolled back" + because(e.why()));
@@ -206,7 +216,8 @@ public final class Words {
             case Event.TokenRevoked e -> Optional.of("a token of " + e.holder() + " revoked");
             case Event.RegionKeysSet e -> Optional.of(e.region() + " signs with a new key");
             case Event.ClusterFormed e -> Optional.of("the cluster was formed");
-            case Event.MembershipChanged e -> Optional.of("node " + e.node() + ": " + of(e.change()));
+            case Event.MembershipChanged e ->
+                Optional.of("node " + e.node() + ": " + of(e.change()) + because(e.reason()));
             case Event.FeatureLevelRaised e -> Optional.empty();
             case Event.TimePassed e -> Optional.empty();
             case Event.DeliveryNoted e -> Optional.empty();
@@ -252,9 +263,13 @@ public final class Words {
             case Event.RegionPolicyProposed e ->
                 Optional.of(e.policy().region() + " proposes its policy" + in(e.commit()));
             case Event.GlobalPolicyProposed e -> Optional.of("a global policy is proposed" + in(e.commit()));
-            case Event.PolicyLeftOut e -> Optional.empty();
-            case Event.CandidateAssembled e -> Optional.empty();
-            case Event.CandidateVoted e -> Optional.empty();
+            case Event.PolicyLeftOut e ->
+                Optional.of(e.region().map(region -> "the policy of " + region).orElse("the global policy")
+                        + " is left out" + because(e.leftOut().why()));
+            case Event.CandidateAssembled e -> Optional.of("the regions vote on policy set " + e.policySet());
+            case Event.CandidateVoted e ->
+                Optional.of(e.vote().region() + (e.vote().accept() ? " accepts" : " objects to") + " policy set "
+                        + e.policySet() + because(objections(e.vote())));
             case Event.ReportsAwaited e -> Optional.empty();
             case Event.DeadlinePassed e -> Optional.empty();
         };

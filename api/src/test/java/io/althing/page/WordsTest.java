@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.PolicySet;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
@@ -15,6 +16,17 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class WordsTest {
+    @Test
+    void a_regions_no_to_a_policy_does_not_read_like_a_yes() {
+        var no = new PolicySet.PolicyVote(Town.EU, false,
+                List.of(new PolicySet.Objection(Town.AP, "count", "0", "at least 1")), Town.signed(Town.EU));
+        var yes = new PolicySet.PolicyVote(Town.US, true, List.of(), Town.signed(Town.US));
+
+        assertThat(Words.of(List.of(new Event.CandidateVoted(7, no), new Event.CandidateVoted(7, yes))))
+                .containsExactly("eu-west objects to policy set 7: count of ap-south is 0 (at least 1)",
+                        "us-east accepts policy set 7");
+    }
+
     @Test
     void rare_failures_do_not_look_like_none() {
         assertThat(Words.rate(40, 1_000_000)).isEqualTo("0.0040 %");
@@ -33,7 +45,7 @@ class WordsTest {
         var rollout = new RolloutId("01JDEMXAMP0000000000000000");
         assertThat(Words.of(List.of(new Event.PauseLifted(rollout, Town.AP, 0, "fine"),
                 new Event.PauseLifted(rollout, Town.US, 0, "fine"))))
-                .containsExactly("ap-south: a person ended the pause", "us-east: a person ended the pause");
+                .containsExactly("ap-south: a person ended the pause: fine", "us-east: a person ended the pause");
     }
 
     @Test

@@ -44,6 +44,12 @@ class ConsolePoliciesTest {
     }
 
     @Test
+    void the_values_of_a_policy_are_named_by_its_models() {
+        assertThat(language.changes(forModels("a").policy(), forModels("a", "b").policy())).isNotEmpty()
+                .allMatch(change -> change.field().startsWith("forModels[b]."));
+    }
+
+    @Test
     void deleting_a_policy_changes_no_value_of_those_after_it() {
         assertThat(language.changes(forModels("a", "b", "c").policy(), forModels("b", "c").policy()))
                 .filteredOn(change -> !change.field().startsWith("forModels[a]."))

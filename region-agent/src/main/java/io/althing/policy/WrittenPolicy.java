@@ -10,6 +10,7 @@ import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -23,7 +24,7 @@ public final class WrittenPolicy {
     private WrittenPolicy() {}
 
     /**
-     * Values by their paths, as {@code --effective} names them.
+     * Values by their paths, as {@code --effective} names them. A policy for some models goes by its selector, unless that has changed.
      *
      * @param other what it is compared with. If a metric or a policy has another place there, its list goes by names, and one more value tells their order
      */
@@ -65,9 +66,17 @@ public final class WrittenPolicy {
             into.put(path, String.join("; ", own));
         }
         for (int i = 0; i < list.size(); i++) {
-            flatten(moved ? path + "[" + own.get(i) + "]" : Paths.item(path, i), list.get(i),
+            boolean named = moved || (path.equals("forModels") && Collections.frequency(own, own.get(i)) == 1
+                    && keepsName(others, i, own.get(i)));
+            flatten(named ? path + "[" + own.get(i) + "]" : Paths.item(path, i), list.get(i),
                     other.path(moved ? others.indexOf(own.get(i)) : i), into);
         }
+    }
+
+    /** Whether the other list has the name at this place alone, or has neither the place nor the name. */
+    private static boolean keepsName(List<String> others, int place, String name) {
+        int expected = place < others.size() ? place : -1;
+        return others.indexOf(name) == expected && others.lastIndexOf(name) == expected;
     }
 
     private static void flatten(String path, JsonNode node, JsonNode other, SortedMap<String, String> into) {
