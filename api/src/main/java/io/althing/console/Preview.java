@@ -76,7 +76,7 @@ record Preview(RegistryState state, Actor reader) {
 
     /** Which of the served versions would return to this one; empty if none would. */
     String wayBack(ModelName model, List<VersionId> served, VersionId version) {
-        String names = served.stream()
+        String names = served.stream().filter(each -> !each.equals(version))
                 .filter(each -> outcome(new Command.RollbackModel(model, Optional.of(each), Optional.empty(), List.of(),
                         REASON)) instanceof Outcome.Accepted accepted
                         && targets(accepted).anyMatch(

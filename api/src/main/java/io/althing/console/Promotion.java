@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.registry.Clock;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
@@ -9,49 +10,81 @@ import io.althing.registry.Table;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.StepGates;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a person's promotion of a rollout passes. With a reason it passes closed windows, so only a button that names them may send one.
  *
- * @param pauses whether a region is in a pause that a person ends
+ * @param due the regions that wait for a person
+* @param early those that will after a timed pause; a promotion passes them only if it passes nothing else
  * @param windows whether a region with steps to take has windows, which may close while a person reads the page
  * @param closed the regions whose windows are closed now
  */
-public record Promotion(boolean pauses, boolean windows, List<Region> closed) {
+public record Promotion(List<Region> due, List<Region> early, boolean windows, List<Region> closed) {
+    private static final String END = "End pauses";
+
     public Promotion {
+        due = List.copyOf(due);
+        early = List.copyOf(early);
         closed = List.copyOf(closed);
     }
 
-    static Promotion of(RegistryState state, Rollout rollout, Instant now) {
-        boolean pauses = false;
+    static Promotion of(RegistryState state, Rollout rollout, Clock now) {
+        List<Region> due = new ArrayList<>();
+        List<Region> early = new ArrayList<>();
         boolean windows = false;
         List<Region> closed = new ArrayList<>();
         for (RegionRollout part : state.all(Table.REGION_ROLLOUTS, rollout.id() + "/")) {
             if (part.open()) {
                 RegionPolicy policy = ModelPolicies.of(state, rollout, part);
-                pauses |= part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
-                        && Policies.waitsForPerson(policy, part.step());
+                if (part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
+                        && Policies.waitsForPerson(policy, part.step())) {
+                    (StepGates.pauseLeft(policy, part, now.agreedMillis()) <= 0 ? due : early).add(part.region());
+                }
                 windows |= !policy.gates().windows().isEmpty();
-                if (StepGates.closed(state, rollout, part, now)) {
+                if (StepGates.closed(state, rollout, part, now.time())) {
                     closed.add(part.region());
                 }
             }
         }
-        return new Promotion(pauses, windows, closed);
+        return new Promotion(due, early, windows, closed);
     }
 
     List<RolloutPage.Action> actions(String path, boolean allowed) {
-        var end = new RolloutPage.Action("End pauses", path, allowed, windows ? "" : "reason", "{}", "");
+        boolean pauses = !due.isEmpty() || !early.isEmpty();
+        var end = new RolloutPage.Action(END, path, allowed, windows ? "" : "reason", "{}", "");
         if (closed.isEmpty()) {
             return pauses ? List.of(end) : List.of();
         }
-        var pass = new RolloutPage.Action((pauses ? "End pauses and go" : "Go") + " on outside the windows of "
-                + closed.stream().map(Region::value).collect(Collectors.joining(", ")), path, allowed, "reason", "{}",
+        var pass = new RolloutPage.Action((due.isEmpty() ? "Go" : END + " and go") + " on outside the windows of "
+                + names(closed), path, allowed, "reason", "{}",
                 "");
         return pauses ? List.of(end, pass) : List.of(pass);
+    }
+
+    /** Whether the button opens windows, which takes a reason. */
+    public boolean opensWindows(RolloutPage.Action action) {
+        return action.path().endsWith("/promote") && !action.name().equals(END);
+    }
+
+    String effect(RolloutPage.Action action) {
+        List<Region> ended = due.isEmpty() && !opensWindows(action) ? early : due;
+        return Stream.of(sentence(ended, "no longer wait for a person at this step; timed pauses stay."),
+                sentence(ended.equals(early) ? List.of() : early, "still wait for a person after a timed pause."),
+                sentence(closed,
+                        opensWindows(action) ? "go on although a window is closed." : "still wait for a window."))
+                .flatMap(Optional::stream).collect(Collectors.joining(" "));
+    }
+
+    private static Optional<String> sentence(List<Region> regions, String what) {
+        return regions.isEmpty() ? Optional.empty() : Optional.of(names(regions) + " will " + what);
+    }
+
+    private static String names(List<Region> regions) {
+        return regions.stream().map(Region::value).collect(Collectors.joining(", "));
     }
 }

@@ -56,7 +56,8 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         var preview = new Preview(state, layout.actor());
         Map<Optional<VersionId>, String> effects = new HashMap<>();
         served.forEach(
-                version -> effects.put(Optional.of(version), preview.rollback(model, Optional.of(version), present)));
+                version -> effects.put(Optional.of(version), preview.rollback(model, Optional.of(version), present)
+                        + preview.wayBack(model, served, version)));
         effects.put(Optional.empty(), served.isEmpty()
                 ? " As of now, no region is to serve this model. To name a version, press \"Quarantine\" beside it."
                 : preview.rollback(model, Optional.empty(), present));

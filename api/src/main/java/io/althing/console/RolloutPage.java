@@ -141,6 +141,9 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
         if (action.path().endsWith("/abort")) {
             return onAbort;
         }
+        if (action.path().endsWith("/promote")) {
+            return promotion.effect(action);
+        }
         if (action.name().equals("Approve")) {
             return onStart.strip();
         }
@@ -187,7 +190,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                                 rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
                                 .noneMatch(layout.actor().people()::contains),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
-                Promotion.of(state, rollout, now.time()), Questions.waivable(state, rollout, now.time()),
+                Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
                 preview.abort(rollout), preview.nextRollout(rollout.model()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of()));

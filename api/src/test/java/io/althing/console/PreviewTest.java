@@ -37,7 +37,7 @@ class PreviewTest {
     void a_rollback_of_the_holdbacks_version_says_that_users_get_the_newer_one() {
         town.live(Town.V2);
         assertThat(Recall.of(town.state(), DIGITS, FRAME).words(Town.V1))
-                .endsWith("will serve digits v2 to everybody.");
+                .contains("will serve digits v2 to everybody.", "A rollback of v2 would now return to v1");
     }
 
     @Test

@@ -9,8 +9,10 @@ import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.Window;
+import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -151,6 +153,28 @@ class RolloutPageTest {
         town.advance(rollout, Town.AP);
         assertThat(promotions(town, rollout)).containsExactly("End pauses []",
                 "End pauses and go on outside the windows of eu-west [reason]");
+    }
+
+    @Test
+    void the_button_that_opens_a_window_promises_no_end_of_a_pause_that_is_not_due() {
+        Town town = Town.serving(
+                p -> p.withSteps(List.of(new RegionPolicy.Step.SetWeight(1_000),
+                        new RegionPolicy.Step.Pause(Optional.of(50_000L)),
+                        new RegionPolicy.Step.Pause(Optional.empty()), new RegionPolicy.Step.SetWeight(10_000))),
+                global -> global);
+        town.agrees(Papers.regionPolicy(Town.EU).with(new RegionPolicy.Gates(0, 70_000, List.of(), Actor.Role.APPROVER,
+                List.of(), Optional.empty(),
+                List.of(new Window(Window.Kind.DENY, "0 0 * * *", 86_400_000, "UTC", "freeze", List.of())))));
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        Promotion promotion = Promotion.of(town.state(), town.state().get(Table.ROLLOUTS, id.value()).orElseThrow(),
+                StepGates.clock(town.state(), Town.NOON));
+
+        assertThat(promotion.actions("/promote", true)).filteredOn(promotion::opensWindows).singleElement()
+                .satisfies(button -> {
+                    assertThat(button.name()).isEqualTo("Go on outside the windows of eu-west");
+                    assertThat(promotion.effect(button)).contains("ap-south will still wait for a person");
+                });
     }
 
     @Test

@@ -308,7 +308,7 @@ public final class StepGates {
     }
 
     /** Milliseconds until the timed pauses after the region's step are over. */
-    static long pauseLeft(RegionPolicy policy, RegionRollout part, long agreedMillis) {
+    public static long pauseLeft(RegionPolicy policy, RegionRollout part, long agreedMillis) {
         return part.stepSince() + Policies.pauseAfter(policy, part.step()) * (part.slow() ? 2 : 1) - agreedMillis;
     }
 
