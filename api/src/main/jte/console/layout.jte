@@ -28,7 +28,7 @@
 @endif
 <main id="content" tabindex="-1">
 <div id="cut-off">@if(layout.silent().isPresent())
-<p class="band" role="alert">This region has not heard the others for ${Words.duration(layout.silent().get())}. What you see may be old. For a rollback or another change, open the console of another region.</p>
+<p class="band" role="alert">This region has not heard the others for at least ${Words.duration(layout.silent().get())}. What you see may be old. For a rollback or another change, open the console of another region.</p>
 @endif</div>
 ${content}
 </main>

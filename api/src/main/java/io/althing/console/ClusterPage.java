@@ -118,7 +118,7 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
         return new Node(member, part, state.equals("up") ? "good" : "bad", state,
                 round.at().filter(at -> partitioned && !report.fenced())
                         .map(at -> at.minusMillis(report.leaderSilenceMillis())),
-                report.fenced() ? "its log says why" : "",
+                report.fenced() ? "its log says why" : partitioned ? "or longer, if it started then" : "",
                 behind == 0 ? "none" : behind + (behind == 1 ? " log entry" : " log entries"), disk(report),
                 certificate(report, round));
     }

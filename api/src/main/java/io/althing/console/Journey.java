@@ -149,17 +149,19 @@ public record Journey(Rollout rollout, List<Part> parts) {
                 boolean over = part.full() || i < part.step();
                 boolean now = i == part.step() && part.phase() == RegionRollout.Phase.CANARY;
                 steps.add(new Step(CanaryWords.of(policy.steps().get(i)), over ? "done" : now ? "now" : "next",
-                        pause(policy, i)));
+                        pause(policy, i, now && part.lifted() >= i)));
             }
         }
         return steps;
     }
 
-    private static String pause(RegionPolicy policy, int step) {
-        if (Policies.waitsForPerson(policy, step)) {
-            return "then a person";
-        }
+    /** @param lifted whether a person has ended the pause in advance */
+    private static String pause(RegionPolicy policy, int step, boolean lifted) {
+        boolean person = !lifted && Policies.waitsForPerson(policy, step);
         long pause = Policies.pauseAfter(policy, step);
-        return pause == 0 ? "" : "then " + Words.duration(Duration.ofMillis(pause));
+        if (pause == 0) {
+            return person ? "then a person" : "";
+        }
+        return "then " + Words.duration(Duration.ofMillis(pause)) + (person ? " and a person" : "");
     }
 }

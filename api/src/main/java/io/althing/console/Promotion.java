@@ -76,7 +76,9 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
         return Stream.of(sentence(ended, "no longer wait for a person at this step; timed pauses stay."),
                 sentence(ended.equals(early) ? List.of() : early, "still wait for a person after a timed pause."),
                 sentence(closed,
-                        opensWindows(action) ? "go on although a window is closed." : "still wait for a window."))
+                        opensWindows(action)
+                                ? "no longer wait for the closed window; a freeze still holds."
+                                : "still wait for a window."))
                 .flatMap(Optional::stream).collect(Collectors.joining(" "));
     }
 

@@ -152,7 +152,8 @@ public final class Words {
             case Event.AnalysisExtended e -> Optional.of(e.region() + " goes on measuring");
             case Event.EvidenceWaived e -> Optional.of(e.region() + " goes on without evidence");
             case Event.RolloutsFrozen e -> Optional.of("rollouts of " + e.freeze().scope() + " are frozen until "
-                    + time(e.freeze().until()) + " UTC" + because(e.freeze().reason()));
+                    + time(e.freeze().until()) + " UTC (freeze " + e.freeze().id() + ")"
+                    + because(e.freeze().reason()));
             case Event.RolloutsUnfrozen e -> Optional.of("freeze " + e.freeze() + " is lifted"
                     + (e.models().isEmpty() ? "" : " for " + String.join(", ", e.models())) + because(e.why()));
             case Event.WindowPassed e -> Optional.of(e.region() + " goes on outside its windows" + because(e.why()));

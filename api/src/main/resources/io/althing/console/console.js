@@ -238,6 +238,14 @@ async function unseenLoss(button) {
   return now.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\(quarantined:|will not escalate/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
 }
 
+// Pauses run out and windows open without a new revision of the rollout, and a person's word then holds for other regions.
+async function unseenRegions({dataset: {post, body, required}}) {
+  if (!(post.endsWith('/promote') || JSON.parse(body).withoutEvidence) || sent.unsettled) return undefined;
+  const same = `[data-post="${post}"][data-body="${CSS.escape(body)}"]${required === undefined ? ':not([data-required])' : '[data-required]'}`;
+  const now = (await buttonNow(same, PATIENCE))?.what ?? 'the node does not answer, or no longer offers this button, so it may let other regions go on.';
+  return [now, `By now: ${now}`].includes(dialog.querySelector('#ask-what').textContent) ? undefined : `By now: ${now}`;
+}
+
 // The version may have failed again since the page was made.
 async function unseenFailure({dataset: {post}}) {
   if (!post.endsWith('/lift-quarantine')) return undefined;
@@ -263,9 +271,9 @@ async function send() {
   ok.disabled = true;
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = (await Promise.all([unseenQuarantine, unseenStop, unseenEnd, unseenLoss, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
+  const news = (await Promise.all([unseenQuarantine, unseenStop, unseenEnd, unseenLoss, unseenRegions, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
-  if ((starts || /\/(lift-quarantine|approve)$/.test(post)) && (!dialog.open || sent !== request)) return;
+  if ((starts || /\/(lift-quarantine|approve|promote|resume)$/.test(post)) && (!dialog.open || sent !== request)) return;
   if (news) {
     if (sent !== request) {
       alert(`The abort was not sent, and the rollout goes on. ${news}`);
@@ -273,7 +281,7 @@ async function send() {
     }
     reopen();
     const what = dialog.querySelector('#ask-what');
-    what.textContent = post.endsWith('/abort') ? news : `${what.textContent} ${news}`.trim();
+    what.textContent = /\/(abort|promote|resume)$/.test(post) ? news : `${what.textContent} ${news}`.trim();
     fault.textContent = `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
     ok.disabled = false;
     return;

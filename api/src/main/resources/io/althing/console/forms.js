@@ -404,6 +404,8 @@ function editPolicy() {
     check().catch(why => {
       showCheck({faults: [], warnings: [why.message], changes: []}, text);
       form.querySelector('#verdict').textContent = 'Not checked';
+      clearTimeout(timer);
+      timer = setTimeout(recheck, 5000);
     });
   }
 

@@ -218,7 +218,7 @@ class ConsoleTest {
         signIn(Town.OPERATOR.id());
         CUT_OFF.set(true);
         open("/");
-        assertThat(browser.text()).contains("This region has not heard the others for 42 s",
+        assertThat(browser.text()).contains("This region has not heard the others for at least 42 s",
                 "console of another region");
         CUT_OFF.set(false);
         browser.await("!document.body.innerText.includes('has not heard the others')");

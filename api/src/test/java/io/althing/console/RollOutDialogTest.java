@@ -83,6 +83,22 @@ class RollOutDialogTest {
     }
 
     @Test
+    void a_pause_that_runs_out_behind_the_dialog_is_named_before_it_is_ended() throws Exception {
+        browser.value(
+                """
+                        document.querySelector('#ask').close();
+                        window.promotions = 0;
+                        const button = what => `<button id="end" data-post="/promote" data-body="{}" data-what="${what}">End pauses</button>`;
+                        window.fetch = async (to, how) => how.cache ? new Response(button('ap-south, us-east')) : new Promise(() => promotions += to === '/promote');
+                        document.querySelector('#content').insertAdjacentHTML('beforeend', button('ap-south'));
+                        document.querySelector('#end').click()""");
+        browser.value(CONFIRM);
+        browser.await("ask.innerText.includes('By now: ap-south, us-east') && promotions === 0");
+        browser.value(CONFIRM);
+        browser.await("promotions === 1");
+    }
+
+    @Test
     void the_second_click_of_a_double_click_confirms_nothing() throws Exception {
         lookUpGets("Promise.resolve(Response.json({quarantine: 'crashes'}))");
         browser.value(CONFIRM);
