@@ -17,6 +17,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.rules.Questions;
 import io.althing.registry.rules.StepGates;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -34,7 +35,7 @@ final class RolloutResource implements Resource {
     record Resumption(RolloutId rollout, String reason, boolean withoutEvidence) {}
 
     private record Whole(Rollout rollout, List<RegionRollout> parts, Map<Region, StepGates.Wait> waits,
-            List<Region> bandits) {}
+            List<Region> bandits, List<Region> waivable) {}
 
     @Override
     public void bind(Routes routes) {
@@ -121,7 +122,8 @@ final class RolloutResource implements Resource {
         parts.forEach(part -> StepGates.told(state, rollout.id(), part.region(), now)
                 .ifPresent(wait -> waits.put(part.region(), wait)));
         return new Whole(rollout, parts, waits, rollout.scope().stream()
-                .filter(region -> ModelPolicies.bandit(state, rollout.id(), region).isPresent()).toList());
+                .filter(region -> ModelPolicies.bandit(state, rollout.id(), region).isPresent()).toList(),
+                Questions.waivable(state, rollout, now.time()));
     }
 
     private static Json show(Wire wire, Whole whole) {
@@ -129,9 +131,16 @@ final class RolloutResource implements Resource {
         whole.waits().forEach((region, wait) -> waits.put(region.value(), wire.json(wait)));
         Json shown = Json.object(Map.of("rollout", wire.json(whole.rollout()), "parts",
                 Json.array(whole.parts().stream().map(wire::json).toList()), "waits", Json.object(waits)));
+        if (whole.rollout().state() == Rollout.State.PAUSED) {
+            shown = Wire.with(shown, "waivable", names(whole.waivable()));
+        }
         return whole.bandits().isEmpty()
                 ? shown
                 : Wire.with(shown, "bandits",
-                        Json.array(whole.bandits().stream().map(region -> Json.string(region.value())).toList()));
+                        names(whole.bandits()));
+    }
+
+    private static Json names(List<Region> regions) {
+        return Json.array(regions.stream().map(region -> Json.string(region.value())).toList());
     }
 }

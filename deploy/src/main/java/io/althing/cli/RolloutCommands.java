@@ -259,8 +259,19 @@ final class RolloutCommands {
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
             @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
         ObjectNode body = JsonNodes.object().put("reason", reason);
-        return act(cluster, cluster.client("operator"), rollout, "resume",
-                withoutEvidence ? body.put("withoutEvidence", true) : body, seen);
+        ApiClient client = cluster.client("operator");
+        if (!withoutEvidence) {
+            return act(cluster, client, rollout, "resume", body, seen);
+        }
+        JsonNode before = client.need(ApiRequest.get("/v1/rollouts/" + rollout)).json();
+        int exit = act(cluster, client, rollout, "resume", body.put("withoutEvidence", true),
+                seen.or(() -> Optional.of(before.path("rollout").path("revision").asLong())));
+        if (before.has("waivable")) {
+            cluster.progress(before.path("waivable").isEmpty()
+                    ? "no region has an open question, so none goes on without evidence"
+                    : "going on without evidence: " + Views.join(before.path("waivable")));
+        }
+        return exit;
     }
 
     @Command(description = "Pass the pauses in which a rollout waits for a person, and, with a reason, closed windows.")

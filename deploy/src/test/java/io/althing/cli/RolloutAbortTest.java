@@ -92,6 +92,15 @@ class RolloutAbortTest {
                 .allSatisfy(said -> assertThat(said).contains("warning: frozen until Monday").doesNotContain("wave"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"'\"us-east\"', without evidence: us-east", "'', none goes on without evidence"})
+    void a_resume_says_which_regions_go_on_without_evidence(String regions, String words) {
+        us.answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"revision\": 9}, \"waivable\": [" + regions + "]}")
+                .answer("POST /v1/rollouts/" + ID + "/resume", 200, ROLLOUT.replace("aborted", "running"));
+
+        assertThat(run("rollout", "resume", ID, "--without-evidence")).contains(words);
+    }
+
     @Test
     void aliases_that_cannot_be_read_do_not_pass_for_none() {
         us.answer(ALIASES, 403, "{}");

@@ -2,6 +2,9 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.rules.Questions;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A person's word at one step does not leave a later step waiting without a question. */
@@ -53,6 +56,29 @@ class AskedAgainTest {
         town.passes(Papers.regionPolicy(Town.AP).analysis().maxDurationMillis());
         town.does(Town.agent(Town.AP), undecided);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
+    }
+
+    @Test
+    void the_answer_to_a_region_that_has_left_is_not_for_one_that_measures_until_a_person_pauses_again() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.advance(id, Town.US);
+        town.confirmAll();
+        town.does(Town.agent(Town.AP),
+                new Command.ReportFinding(id, Town.AP, Finding.INCONCLUSIVE, "few", Town.signed(Town.AP)));
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        town.does(Town.agent(Town.US),
+                new Command.ReportFinding(id, Town.US, Finding.INCONCLUSIVE, "few", Town.signed(Town.US)));
+        town.does(Town.OPERATOR, new Command.RollbackModel(Town.DIGITS, Optional.of(Town.V2), Optional.empty(),
+                List.of(Town.US), "no users"));
+
+        goesOn(town, id);
+        town.passes(2_000);
+        assertThat(town.waits(id, Town.AP)).isEqualTo("evidence");
+
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, "to change my mind"));
+        assertThat(Questions.waivable(town.state(), town.rollout(id), Town.NOON)).containsExactly(Town.AP);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Applied;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Question;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
@@ -82,7 +83,16 @@ public final class Questions {
     public static List<Region> waivable(RegistryState state, Rollout rollout, Instant at) {
         List<RegionRollout> parts = undecided(state, rollout, at).map(RolloutSteps.Place::part).toList();
         List<RegionRollout> asking = parts.stream().filter(part -> asks(state, part)).toList();
-        return (asking.isEmpty() ? parts : asking).stream().map(RegionRollout::region).toList();
+        return (asking.isEmpty() && !pausedByQuestion(state, rollout) ? parts : asking).stream()
+                .map(RegionRollout::region).toList();
+    }
+
+    /** The question of a region that has left is never answered, so only the reason tells whether this pause is still about it. */
+    private static boolean pausedByQuestion(RegistryState state, Rollout rollout) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.QUESTIONS
+                && state.all(Table.QUESTIONS, rollout.id() + "/").stream()
+                        .anyMatch(question -> question.measuresUntil().isEmpty()
+                                && rollout.why().contains(question.region() + ": " + question.finding()));
     }
 
     static List<Event> waive(DecisionContext context, Rollout rollout) {
