@@ -152,6 +152,11 @@ class Client:
         """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
         body = _given(model=model, version=_name(version), regions=_regions(regions), reason=reason)
         started = self._api.post("/v1/rollouts", body, key)
+        if reason:
+            with contextlib.suppress(AlthingError):
+                why = self.version(model, version).quarantine
+                if why and started["state"] in ("awaiting-approval", "running"):
+                    warnings.warn(f"{model} {version} is quarantined ({why!r}), and your reason overrides that", stacklevel=2)
         if regions is None:
             with contextlib.suppress(AlthingError):
                 for each in self._api.get("/v1/regions")["items"]:
@@ -273,7 +278,7 @@ def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:
 
 def _lineage(lineage: Mapping[str, Any]) -> Json:
     # subprocess.check_output gives a commit as bytes with a line end
-    fields: Json = {name: each.decode() if isinstance(each, bytes) else each for name, each in _given(**lineage).items()}
+    fields: Json = {name: each.decode(errors="replace") if isinstance(each, bytes) else each for name, each in _given(**lineage).items()}
     if isinstance(fields.get("code"), str):
         fields["code"] = fields["code"].strip()
     parameters = fields.pop("parameters", {})

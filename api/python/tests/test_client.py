@@ -141,6 +141,15 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.RolloutFailed, r"a \?\[2Jdoubt"):
             self.client.watch(rollout, timeout=90, progress=None)
 
+    def test_a_reason_overrides_a_quarantine_with_a_warning(self):
+        self.client.create_model(self.model)
+        self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES)
+        self.client.start_rollout(self.model, "v1", regions=[US["region"]])
+        self.client.rollback(self.model, "v1", reason="leaks")
+        with self.assertWarnsRegex(UserWarning, "quarantined.*leaks"):
+            self.client.start_rollout(self.model, "v1", regions=[US["region"]], reason="weekly")
+        self.client.rollback(self.model, "v1", reason="leaks")
+
     def test_labels_may_be_a_table_that_gives_its_rows_as_polars_does(self):
         table = SimpleNamespace(columns=["requestId", "label"], to_dicts=lambda: [{"requestId": "r-1", "label": 1}])
         self.assertEqual(1, self.client.send_labels(self.model, table, to=US["region"])["unknown"])
