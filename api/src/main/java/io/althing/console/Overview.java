@@ -95,10 +95,12 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 .sorted(Comparator.comparing(Rollout::model)).toList();
         for (Rollout rollout : shown) {
             need(rollout).ifPresent(needs::add);
-            atPause(state, rollout, now).ifPresent(needs::add);
-            rollout.scope().stream().flatMap(region -> StepGates.next(state, rollout.id(), region, now).stream())
-                    .filter(wait -> wait.rule().equals(Dependencies.RULE))
-                    .forEach(wait -> needs.add(new Need(wait.detail(), "/console/rollouts/" + rollout.id())));
+            if (!rollout.state().ended()) {
+                atPause(state, rollout, now).ifPresent(needs::add);
+                rollout.scope().stream().flatMap(region -> StepGates.next(state, rollout.id(), region, now).stream())
+                        .filter(wait -> wait.rule().equals(Dependencies.RULE))
+                        .forEach(wait -> needs.add(new Need(wait.detail(), "/console/rollouts/" + rollout.id())));
+            }
             unrecovered(state, rollout).ifPresent(needs::add);
             if (!rollout.ended(state)) {
                 cutShort(state, past, rollout).forEach(needs::add);
