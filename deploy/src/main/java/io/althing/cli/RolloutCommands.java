@@ -255,7 +255,7 @@ final class RolloutCommands {
 
     @Command(description = "Let a paused rollout go on. An analysis that ran out of time goes on measuring.")
     int resume(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--without-evidence", description = "a region whose analysis ran out of time takes its remaining steps without a result, up to all its users; proven harm still rolls back") boolean withoutEvidence,
+            @Option(names = "--without-evidence", description = "a region whose analysis ran out of time takes its remaining steps without a result, up to all its users; proven harm rolls back only until the last step or a monitoring ends, which may be at once") boolean withoutEvidence,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
             @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
         ObjectNode body = JsonNodes.object().put("reason", reason);

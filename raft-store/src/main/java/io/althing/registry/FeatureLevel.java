@@ -162,7 +162,7 @@ public final class FeatureLevel {
     /** From this level on, the {@link Index} lists versions by declared stage, and refusals tell a monitored version from a stable one. */
     public static final int STAGES = 27;
 
-    /** From this level on, the answer to the question of a region that has left the rollout waives no other region's evidence. */
+    /** From this level on, a resume waives the evidence of regions that have not asked only after a person's own pause. */
     public static final int QUESTIONS = 28;
 
     private static final int OF_BUILD = Math.max(QUESTIONS, CommandRules.newest(Command.class));

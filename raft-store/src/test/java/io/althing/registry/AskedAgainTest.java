@@ -82,6 +82,23 @@ class AskedAgainTest {
     }
 
     @Test
+    void the_answer_to_an_undecided_vote_is_not_for_a_region_that_measures() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.advance(id, Town.US);
+        town.confirmAll();
+        town.does(Town.agent(Town.US),
+                new Command.ReportFinding(id, Town.US, Finding.INCONCLUSIVE, "few", Town.signed(Town.US)));
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
+        town.passes(30_000);
+
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
+        assertThat(Questions.waivable(town.state(), town.rollout(id), Town.NOON)).isEmpty();
+    }
+
+    @Test
     void a_cluster_at_an_earlier_level_asks_a_person_once_in_a_rollout() {
         Town town = Town.old(p -> p, g -> g);
         for (int level = FeatureLevel.FIRST + 1; level < FeatureLevel.REACH; level++) {

@@ -83,16 +83,12 @@ public final class Questions {
     public static List<Region> waivable(RegistryState state, Rollout rollout, Instant at) {
         List<RegionRollout> parts = undecided(state, rollout, at).map(RolloutSteps.Place::part).toList();
         List<RegionRollout> asking = parts.stream().filter(part -> asks(state, part)).toList();
-        return (asking.isEmpty() && !pausedByQuestion(state, rollout) ? parts : asking).stream()
+        return (asking.isEmpty()
+                && (FeatureLevel.agreed(state) < FeatureLevel.QUESTIONS || RolloutSteps.pausedByPersonAlone(rollout))
+                        ? parts
+                        : asking)
+                .stream()
                 .map(RegionRollout::region).toList();
-    }
-
-    /** The question of a region that has left is never answered, so only the reason tells whether this pause is still about it. */
-    private static boolean pausedByQuestion(RegistryState state, Rollout rollout) {
-        return FeatureLevel.agreed(state) >= FeatureLevel.QUESTIONS
-                && state.all(Table.QUESTIONS, rollout.id() + "/").stream()
-                        .anyMatch(question -> question.measuresUntil().isEmpty()
-                                && rollout.why().contains(question.region() + ": " + question.finding()));
     }
 
     static List<Event> waive(DecisionContext context, Rollout rollout) {

@@ -22,9 +22,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** The way forward: each step is a command that may be refused. */
 final class RolloutSteps {
+    private static final String PAUSED_BEFORE = "; paused before: ";
+    /** As {@link #why} writes it. */
+    private static final Pattern BY_PERSON = Pattern.compile("by (?!.*: ).*|.* \\(by .*\\)", Pattern.DOTALL);
+
     private RolloutSteps() {}
 
     /** A rollout and its part in one region. */
@@ -149,7 +154,12 @@ final class RolloutSteps {
     static Event paused(RegistryState state, RolloutId id, String why) {
         return new Event.RolloutMoved(id, Rollout.State.PAUSED, state.get(Table.ROLLOUTS, id.value())
                 .filter(r -> r.state() == Rollout.State.PAUSED && FeatureLevel.agreed(state) >= FeatureLevel.RULES)
-                .map(r -> why + "; paused before: " + Reasons.ends(state, r.why())).orElse(why));
+                .map(r -> why + PAUSED_BEFORE + Reasons.ends(state, r.why())).orElse(why));
+    }
+
+    /** Only its reason tells who paused a rollout. That of a region or a vote ends with the commands that answer it. */
+    static boolean pausedByPersonAlone(Rollout rollout) {
+        return BY_PERSON.matcher(rollout.why()).matches() && !rollout.why().contains(PAUSED_BEFORE);
     }
 
     /** @param answer what follows for regions whose analysis ran out of time */
