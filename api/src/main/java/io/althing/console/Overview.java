@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -248,9 +249,10 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
     }
 
     private static Optional<Need> atPause(RegistryState state, Rollout rollout, Clock now) {
-        String regions = rollout.scope().stream().filter(region -> StepGates.next(state, rollout.id(), region, now)
-                .filter(wait -> wait.rule().equals(StepGates.PERSON)).isPresent())
-                .map(Region::value).collect(Collectors.joining(", "));
+        String regions = Promotion.of(state, rollout, now).due().stream().filter(region -> StepGates
+                .next(state, rollout.id(), region, now)
+                .filter(wait -> Set.of(StepGates.PERSON, StepGates.WINDOW, StepGates.FROZEN).contains(wait.rule()))
+                .isPresent()).map(Region::value).collect(Collectors.joining(", "));
         return regions.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Need(rollout.model() + " " + rollout.version() + " waits in " + regions

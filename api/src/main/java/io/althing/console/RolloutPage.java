@@ -153,7 +153,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
         }
         return action.body().equals(WITHOUT_EVIDENCE)
                 ? "All users in " + regions + " may get " + journey.rollout().version()
-                        + " without a result of the analysis. Proven harm still rolls it back."
+                        + " without a result of the analysis. Proven harm rolls it back only until the last step or a monitoring ends, which may be at once."
                 : "The analysis in " + regions + " goes on measuring.";
     }
 

@@ -217,11 +217,14 @@ async function unseenStop(button, body) {
   return stopped?.length !== 0 && !shown.includes(news) ? news : undefined;
 }
 
-// The data of a button on the page as the node makes it now; undefined without an answer in time.
-async function buttonNow(selector, patience) {
-  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(patience)}).then(answer => answer.text()).catch(() => '');
-  return new DOMParser().parseFromString(page, 'text/html').querySelector(selector)?.dataset;
+// The page as the node makes it now; undefined without an answer in time.
+async function pageNow(patience) {
+  const page = await fetch(location.href, {cache: 'no-store', headers: {Accept: 'text/html'}, signal: AbortSignal.timeout(patience)})
+    .then(answer => answer.ok && answer.text()).catch(() => '');
+  return page ? new DOMParser().parseFromString(page, 'text/html') : undefined;
 }
+
+const buttonNow = async (selector, patience) => (await pageNow(patience))?.querySelector(selector)?.dataset;
 
 // The rollout before may have begun its monitoring or its watch since the page was made.
 async function unseenEnd({dataset: {post}}, body) {
@@ -239,10 +242,13 @@ async function unseenLoss(button) {
 }
 
 // Pauses run out and windows open without a new revision of the rollout, and a person's word then holds for other regions.
-async function unseenRegions({dataset: {post, body, required}}) {
-  if (!(post.endsWith('/promote') || JSON.parse(body).withoutEvidence) || sent.unsettled) return undefined;
+async function unseenRegions({dataset: {post, body, required, seen}}) {
+  if (!post.endsWith('/promote') && !JSON.parse(body).withoutEvidence) return undefined;
+  const page = await pageNow(PATIENCE);
+  // the node refuses another revision and an ended sign-in by itself
+  if (page && !page.querySelector(`[data-seen="${seen}"]`)) return undefined;
   const same = `[data-post="${post}"][data-body="${CSS.escape(body)}"]${required === undefined ? ':not([data-required])' : '[data-required]'}`;
-  const now = (await buttonNow(same, PATIENCE))?.what ?? 'the node does not answer, or no longer offers this button, so it may let other regions go on.';
+  const now = page?.querySelector(same)?.dataset.what ?? `${page ? 'this button is no longer offered' : 'the node does not answer'}, so other regions may go on than were named.`;
   return [now, `By now: ${now}`].includes(dialog.querySelector('#ask-what').textContent) ? undefined : `By now: ${now}`;
 }
 
@@ -262,6 +268,7 @@ async function send() {
   const ok = dialog.querySelector('#ask-ok');
   const {field, post, seen, method = 'POST'} = pressed.dataset;
   const regions = pressed.dataset.regions && [...dialog.querySelectorAll('#ask-regions :checked')].map(box => box.value);
+  if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});

@@ -88,7 +88,7 @@ class RollOutDialogTest {
                 """
                         document.querySelector('#ask').close();
                         window.promotions = 0;
-                        const button = what => `<button id="end" data-post="/promote" data-body="{}" data-what="${what}">End pauses</button>`;
+                        const button = what => `<button id="end" data-post="/promote" data-seen="7" data-body="{}" data-what="${what}">End pauses</button>`;
                         window.fetch = async (to, how) => how.cache ? new Response(button('ap-south, us-east')) : new Promise(() => promotions += to === '/promote');
                         document.querySelector('#content').insertAdjacentHTML('beforeend', button('ap-south'));
                         document.querySelector('#end').click()""");

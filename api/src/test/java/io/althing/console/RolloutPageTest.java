@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Finding;
+import io.althing.registry.FreezeId;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -13,6 +15,7 @@ import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.Window;
 import io.althing.registry.rules.StepGates;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -175,6 +178,19 @@ class RolloutPageTest {
                     assertThat(button.name()).isEqualTo("Go on outside the windows of eu-west");
                     assertThat(promotion.effect(button)).contains("ap-south will still wait for a person");
                 });
+    }
+
+    @Test
+    void a_freeze_does_not_hide_that_a_step_needs_a_person() {
+        Town town = withPausesAndInEu(List.of());
+        town.advance(town.rollout(Town.V2), Town.AP);
+        town.confirmAll();
+        town.at(Instant.now());
+        town.does(Town.OPERATOR, new FreezeRollouts(new FreezeId(town.ulid()), Instant.now().plusSeconds(86_400),
+                List.of(), List.of(), "weekend"));
+
+        assertThat(Overview.of(town.state(), Optional.empty(), FRAME, new PastRollouts()).needs().toString())
+                .contains("waits in ap-south until a person");
     }
 
     @Test
