@@ -72,9 +72,9 @@ class ChatTest {
     void people_read_that_a_rollout_needs_approval() {
         var request = new Command.RequestRollout(DIGITS, Town.DIGITS, Town.V2, List.of(), "better");
         assertThat(lines(List.of(), 1, Town.serving(1).does(Town.OPERATOR, request)))
-                .containsExactly("rollout of digits v2 requested by olga; it needs approval");
+                .containsExactly("rollout of digits v2 requested by olga; it needs approval; reason: better");
         assertThat(lines(List.of(), 1, Town.serving(0).does(Town.OPERATOR, request)))
-                .containsExactly("rollout of digits v2 requested by olga");
+                .containsExactly("rollout of digits v2 requested by olga; reason: better");
     }
 
     @Test

@@ -248,8 +248,8 @@ class HistoryResourceTest {
                 "ap-south found harm at its first step, 10 % of its users: 200 users had got v2 by then",
                 "accuracy was not among the metrics by which us-east judged v2: error_rate");
         assertThat(told(items("/v1/rollouts/" + rollout + "/timeline"), "region", "who", "what"))
-                .startsWith("- olga [\"rollout of digits v2 requested by olga; it needs approval\"]",
-                        "- anna [\"approved by anna\",\"rollout running: approved by anna\"]",
+                .startsWith("- olga [\"rollout of digits v2 requested by olga; it needs approval; reason: better\"]",
+                        "- anna [\"approved by anna: fine\",\"rollout running: approved by anna\"]",
                         "ap-south controller [\"ap-south: canary at 10 %\"]",
                         "ap-south agent-ap-south [\"ap-south serves v1 and v2 at 10 %\"]");
     }
