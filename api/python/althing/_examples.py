@@ -104,6 +104,8 @@ def _settle_width(output: Json, lengths: tuple[int, ...], schema: Json, own: Jso
         output["shape"] = [-1, *lengths]
         if output["datatype"] not in ("INT64", "BYTES"):
             warnings.warn(f"{words}, so it is registered as {output['shape']}. If it is flat, give schema=", stacklevel=4)
+        else:
+            warnings.warn(f"{words}. Unless the model gives several classes for a row, the rollout will fail; give predict(X)", stacklevel=4)
         return
     elif any(each["name"] == name and each["shape"][1:] != told for each in own.get("outputs", [])):
         raise InvalidInput(f"{words}; give the true width in schema=")
