@@ -25,7 +25,7 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more)
     /** How the command line and Java begin the last words of a process. */
     private static final Pattern FATAL = Pattern
             .compile("althing: |Exception in thread |Exception: |Terminating due to |Error occurred during |Error: "
-                    + "|# A fatal error |# There is insufficient memory |terminate called ");
+                    + "|# A fatal error |# There is insufficient memory |terminate called |Unrecognized ");
     private static final Pattern OF_TRACE = Pattern.compile("\t|\\s*(\\w+\\.)+\\w*(Exception|Error)\\b");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'")
             .withZone(ZoneOffset.UTC);
