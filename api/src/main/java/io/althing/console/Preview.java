@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import io.althing.registry.Actor;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
@@ -64,7 +65,7 @@ record Preview(RegistryState state, Actor reader) {
                         + back.filter(event -> version.isEmpty()).map(event -> " that is " + event.version()).orElse("")
                         + ": "
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
-                        + back.map(event -> kept(event, regions, accepted)).orElse("");
+                        + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted);
             }
         };
     }
@@ -74,9 +75,14 @@ record Preview(RegistryState state, Actor reader) {
                 && List.of("which-version", "rolled-back-already").contains(unclear.rule());
     }
 
-    /** Which of the served versions would return to this one; empty if none would. */
-    String wayBack(ModelName model, List<VersionId> served, VersionId version) {
-        String names = served.stream().filter(each -> !each.equals(version))
+    /** Which of the versions that outlast its rollback would now return to this one; empty if none would. */
+    String wayBack(ModelName model, List<VersionId> served, VersionId version, List<Region> regions) {
+        if (!(outcome(new Command.RollbackModel(model, Optional.of(version), Optional.empty(), regions,
+                REASON)) instanceof Outcome.Accepted after)) {
+            return "";
+        }
+        String names = served.stream()
+                .filter(each -> !each.equals(version) && staysServed(new VersionRef(model, each), after))
                 .filter(each -> outcome(new Command.RollbackModel(model, Optional.of(each), Optional.empty(), List.of(),
                         REASON)) instanceof Outcome.Accepted accepted
                         && targets(accepted).anyMatch(
@@ -86,6 +92,29 @@ record Preview(RegistryState state, Actor reader) {
                 ? ""
                 : " A rollback of " + names + " would now return to " + version
                         + ". Afterwards it needs another good version that the region has served, and fails without one.";
+    }
+
+    private boolean staysServed(VersionRef version, Outcome.Accepted after) {
+        return keeping(version, List.of(), after).findAny().isPresent()
+                || targets(after).filter(target -> target.model().equals(version.model()))
+                        .flatMap(target -> Stream.concat(target.stable().stream(),
+                                target.canary().map(CanaryShare::version).stream()))
+                        .anyMatch(version.version()::equals);
+    }
+
+    /** Whether a rollback that names no version would be accepted. */
+    boolean takesBack(ModelName model, List<Region> regions) {
+        return outcome(new Command.RollbackModel(model, Optional.empty(), Optional.empty(), regions,
+                REASON)) instanceof Outcome.Accepted;
+    }
+
+    private String endedRollouts(Outcome.Accepted accepted) {
+        return events(accepted, Event.RolloutMoved.class)
+                .filter(move -> move.state().ended() || move.state() == Rollout.State.ROLLING_BACK)
+                .flatMap(move -> state.get(Table.ROLLOUTS, move.rollout().value()).stream())
+                .filter(rollout -> !rollout.state().ended())
+                .map(rollout -> " The rollout of " + rollout.model() + " " + rollout.version() + " ends.").distinct()
+                .collect(Collectors.joining());
     }
 
     private Stream<String> keeping(VersionRef version, List<Region> asked, Outcome.Accepted accepted) {

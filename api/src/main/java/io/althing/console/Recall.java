@@ -57,8 +57,8 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         Map<Optional<VersionId>, String> effects = new HashMap<>();
         served.forEach(
                 version -> effects.put(Optional.of(version), preview.rollback(model, Optional.of(version), present)
-                        + preview.wayBack(model, served, version)));
-        effects.put(Optional.empty(), served.isEmpty()
+                        + preview.wayBack(model, served, version, present)));
+        effects.put(Optional.empty(), served.isEmpty() && !preview.takesBack(model, present)
                 ? " As of now, no region is to serve this model. To name a version, press \"Quarantine\" beside it."
                 : preview.rollback(model, Optional.empty(), present));
         List<VersionId> bases = targets.stream().flatMap(target -> target.stable().stream())
@@ -78,7 +78,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     Recall with(Preview preview, ModelName model, VersionId version) {
         Map<Optional<VersionId>, String> more = new HashMap<>(effects);
         more.computeIfAbsent(Optional.of(version),
-                named -> preview.rollback(model, named, regions) + preview.wayBack(model, served, version));
+                named -> preview.rollback(model, named, regions) + preview.wayBack(model, served, version, regions));
         return new Recall(allowed, regions, main, segments, served, more, bases);
     }
 
@@ -138,7 +138,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 + main.map(model -> ", and its users return to their next segment or to " + model)
                         .orElse(", and requests for it fail")
                 + (segments ? ". Its segments are stopped too" : "")
-                + ". Only a new rollout serves it again. A stop is not a quarantine.";
+                + ". Its open rollouts end there, and only a new one serves it again. A stop is not a quarantine.";
     }
 
     private String ofSegments() {

@@ -299,7 +299,7 @@ async function send() {
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);
   const done = answer?.ok && said;
-  const outcome = done && takenBack(post, said, !JSON.parse(body).version);
+  const outcome = done && takenBack(post, said, JSON.parse(body));
   // the dialog may belong to another button by now
   if (sent !== request) {
     if (!done) alert(`Your earlier "${button.textContent}": ${failure(answer, said, request.unsettled)}`);
@@ -356,14 +356,20 @@ function leaveOnlyClose() {
 const followed = segments => segments ? ` These segments followed: ${segments.join(', ')}.` : '';
 
 // What is to be said of a rollback, an abort or a stop; undefined for any other change.
-function takenBack(post, said, chosen) {
+function takenBack(post, said, wanted) {
+  const chosen = !wanted.version;
   const [, , , model, act] = post.split('/');
   const {version, regions, remaining, segments, scope} = said;
-  const concerned = target => regions.includes(target.region);
-  if (act === 'stop') return {result: `The model is stopped.${followed(segments)}`, stays: segments, asked: mayStillServe(model, undefined, concerned, segments)};
+  const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
+  const concerned = target => regions.includes(target.region) || leaves(target);
+  if (act === 'stop') {
+    // the answer leaves out the regions that were told to stop before
+    const stopped = target => wanted.regions?.includes(target.region) ?? true;
+    const where = wanted.regions ? ` in ${wanted.regions.join(', ')}` : '';
+    return {result: `The model is stopped${where}.${followed(segments)}`, stays: segments, asked: mayStillServe(model, undefined, stopped, segments)};
+  }
   if (act === 'abort') {
     // the rollout's page names neither agents nor regions outside the rollout that have yet to leave its version
-    const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
     return {result: 'The rollout is aborted.', asked: mayStillServe(said.model, version, target => scope.includes(target.region) || leaves(target))};
   }
   if (act !== 'rollback') return undefined;

@@ -119,7 +119,7 @@ function pairs(name) {
     if (/^[^=]+=[^=([{"']*,\s*[\w.-]+\s*=/.test(line) || /^[\w.-]+=[\w.+-]+(;?\s+[\w.-]+=\S+)+$/.test(line)) throw new Error(`The line "${line}" has several ${name}; write each on its own line`);
     if (name === 'metrics' && /^-?\d+,\d+$/.test(value)) throw new Error(`Searches cannot compare ${value}; write ${key} without a comma, with a decimal point if it needs one`);
     if (name === 'metrics' && /=[^\s;]*[\s;]/.test(key)) throw new Error(`The line "${line}" has several metrics; write each on its own line`);
-    if (name === 'metrics' && /^[-+.\de]+\s*[,;%]$/.test(value)) throw new Error(`Searches cannot compare "${value}"; write ${key} as a number alone`);
+    if (name === 'metrics' && (!value || (/^[-+]?\.?\d[-+.,\de]*\s*([;%]|[a-z]+)?$/i.test(value) && Number.isNaN(Number(value))))) throw new Error(`Searches cannot compare "${value}"; write ${key} as a number alone`);
     if (found.has(key)) throw new Error(`The ${name} name ${key} twice`);
     found.set(key, value);
   }

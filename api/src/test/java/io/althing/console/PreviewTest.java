@@ -51,6 +51,16 @@ class PreviewTest {
     }
 
     @Test
+    void a_rollback_of_the_stable_version_says_that_the_canarys_rollout_ends() {
+        Town plain = Town.serving();
+        plain.live(Town.V2);
+        plain.advance(plain.rollout(Town.V3), Town.AP);
+
+        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words(Town.V2)).contains("The rollout of digits v3 ends")
+                .doesNotContain("A rollback of v3");
+    }
+
+    @Test
     void an_abort_during_a_rollback_says_that_it_ends_the_escalation() {
         RolloutId id = town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));

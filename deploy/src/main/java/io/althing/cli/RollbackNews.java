@@ -56,7 +56,9 @@ final class RollbackNews {
 
     /** Waits a little for the regions' word, names those that do not give it, and tells what the others serve. */
     void printLate(JsonNode back, PrintWriter out) throws InterruptedException {
-        printLate((model + " " + back.path("version").asText()).strip(), among(back.path("regions")), out);
+        printLate((model + " " + back.path("version").asText()).strip(),
+                among(back.path("regions")).or(target -> back.has("version") && leaves(target, back.path("version"))),
+                out);
         printAliases(back.path("version"), out);
         printLateSegments(back, out);
     }

@@ -102,6 +102,16 @@ class RolloutAbortTest {
     }
 
     @Test
+    void a_rollback_names_a_region_that_was_told_to_leave_the_version_before_and_has_not_confirmed() {
+        us.answer("POST /v1/models/m/rollback", 200, "{\"version\": \"v2\", \"regions\": [\"us-east\"]}")
+                .answer(SERVING, 401, "{}").answerOnce(SERVING, 200,
+                        """
+                                {"items": [{"region": "ap-south", "stable": "v1", "confirmed": false, "actual": {"stable": "v2"}}]}""");
+
+        assertThat(run("rollback", "m", "--reason=harm")).contains("ap-south has not confirmed");
+    }
+
+    @Test
     void aliases_that_cannot_be_read_do_not_pass_for_none() {
         us.answer(ALIASES, 403, "{}");
         assertThat(said("abort", "")).contains("althing alias list m");
