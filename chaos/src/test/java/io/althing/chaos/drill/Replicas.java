@@ -30,11 +30,7 @@ final class Replicas {
         long digests = all.stream().map(NodeStatus::chainDigest).distinct().count();
         findings.add(all.size() + " nodes at index " + all.getFirst().appliedIndex() + ": "
                 + (digests == 1 ? "equal chain digests" : digests + " different chain digests"));
-        List<String> checkpoints = new ArrayList<>();
-        for (NodeStatus status : all) {
-            checkpoints.add(checkpoint(cluster, status));
-        }
-        long roots = checkpoints.stream().distinct().count();
+        long roots = checkpoints(cluster, all).stream().distinct().count();
         findings.add(roots == 1 ? "equal audit tree roots" : roots + " different audit trees");
         boolean held = digests == 1 && roots == 1;
         for (NodeStatus status : all) {
@@ -48,17 +44,22 @@ final class Replicas {
         return new Outcome(held, findings);
     }
 
-    /** Size and root of all the node has, as its checkpoint states them once enough regions have cosigned it. */
-    private static String checkpoint(LoopbackCluster cluster, NodeStatus status) throws InterruptedException {
-        String size = String.valueOf(status.auditSize());
-        return Waiting.value("node " + status.node() + " serves a checkpoint of its " + size + " entries",
+    /** Each node's size and root, once all serve a checkpoint of one size. A new leader adds an entry of its own, so that size may be larger. */
+    private static List<List<String>> checkpoints(LoopbackCluster cluster, List<NodeStatus> all)
+            throws InterruptedException {
+        long least = all.stream().mapToLong(NodeStatus::auditSize).max().orElseThrow();
+        return Waiting.value("all nodes serve a checkpoint of the same size, at least " + least,
                 LoopbackCluster.STARTING, () -> {
-                    ApiResponse answer = cluster.client(status.node()).send(ApiRequest.get("/audit/checkpoint"));
-                    List<String> head = new String(answer.body(), StandardCharsets.UTF_8).lines().skip(1).limit(2)
-                            .toList();
-                    return answer.ok() && head.getFirst().equals(size)
-                            ? Optional.of(head.toString())
-                            : Optional.empty();
+                    List<List<String>> heads = new ArrayList<>();
+                    for (NodeStatus status : all) {
+                        ApiResponse answer = cluster.client(status.node()).send(ApiRequest.get("/audit/checkpoint"));
+                        if (!answer.ok()) {
+                            return Optional.empty();
+                        }
+                        heads.add(new String(answer.body(), StandardCharsets.UTF_8).lines().skip(1).limit(2).toList());
+                    }
+                    List<Long> sizes = heads.stream().map(head -> Long.parseLong(head.getFirst())).distinct().toList();
+                    return sizes.size() == 1 && sizes.getFirst() >= least ? Optional.of(heads) : Optional.empty();
                 });
     }
 }
