@@ -204,13 +204,22 @@ public final class Althing {
         return command.getAnnotation(Command.class).name();
     }
 
+    private static String unmatched(List<String> words, boolean group) {
+        if (!group || words.isEmpty()) {
+            return "this is too much: '" + String.join(" ", words) + "'";
+        }
+        return "there is no command '" + words.getFirst() + "'"
+                + (words.getFirst().startsWith("-")
+                        ? "; options follow the command, as in `althing model list -o json`"
+                        : "");
+    }
+
     private static int wrongUsage(ParameterException e, String[] args) {
         CommandLine line = e.getCommandLine();
         PrintWriter err = line.getErr();
         boolean group = !line.getSubcommands().isEmpty();
         String what = e instanceof UnmatchedArgumentException unknown
-                ? (group ? "there is no command '" : "this is too much: '")
-                        + String.join(" ", unknown.getUnmatched()) + "'"
+                ? unmatched(unknown.getUnmatched(), group)
                 : String.valueOf(e.getMessage()).replace("option option", "option");
         if (ProgramErrors.wanted(args)) {
             ProgramErrors.print(err, UserError.usage(what), ExitCode.USAGE);
