@@ -149,19 +149,20 @@ public record Journey(Rollout rollout, List<Part> parts) {
                 boolean over = part.full() || i < part.step();
                 boolean now = i == part.step() && part.phase() == RegionRollout.Phase.CANARY;
                 steps.add(new Step(CanaryWords.of(policy.steps().get(i)), over ? "done" : now ? "now" : "next",
-                        pause(policy, i, now && part.lifted() >= i)));
+                        pause(policy, i, now && part.lifted() >= i, part.slow() && !over)));
             }
         }
         return steps;
     }
 
     /** @param lifted whether a person has ended the pause in advance */
-    private static String pause(RegionPolicy policy, int step, boolean lifted) {
+    private static String pause(RegionPolicy policy, int step, boolean lifted, boolean doubled) {
         boolean person = !lifted && Policies.waitsForPerson(policy, step);
-        long pause = Policies.pauseAfter(policy, step);
+        long pause = Policies.pauseAfter(policy, step) * (doubled ? 2 : 1);
         if (pause == 0) {
             return person ? "then a person" : "";
         }
-        return "then " + Words.duration(Duration.ofMillis(pause)) + (person ? " and a person" : "");
+        return "then " + (pause < 1000 ? pause + " ms" : Words.duration(Duration.ofMillis(pause)))
+                + (person ? " and a person" : "");
     }
 }
