@@ -273,7 +273,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                                 "/console/rollouts/" + rollout.id()));
     }
 
-    /** Whether it is certain that regions themselves said how users did: the next rollout ends all watches as not recovered. */
+    /** Whether it is certain that regions themselves said how users did: below feature level 29, the next rollout ends all watches as not recovered. */
     private static boolean ownReports(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
         return parts.stream().anyMatch(part -> part.recovery() == RegionRollout.Recovery.WATCHING)
                 || state.get(Table.LATEST_ROLLOUTS, rollout.model().value())

@@ -191,7 +191,7 @@ final class SuccessRates {
                     : this;
         }
 
-        /** Whether the next rollout ended the watch while the region still had time to report: nobody knows how its users did. */
+        /** Whether a stop or the next rollout ended the watch while the region still had time to report: nobody knows how its users did. */
         private boolean cutShort(LogEntry entry, Event.RegionRecovery recovery) {
             return recovery.region().equals(region) && recovery.signature().isEmpty() && prompt
                     && !watched.orElseThrow().late(region, Duration.between(decided.time(), entry.time()));

@@ -165,7 +165,10 @@ public final class FeatureLevel {
     /** From this level on, a resume waives the evidence of regions that have not asked only after a person's own pause. */
     public static final int QUESTIONS = 28;
 
-    private static final int OF_BUILD = Math.max(QUESTIONS, CommandRules.newest(Command.class));
+    /** From this level on, a stop ends the watch of users after a rollback, and a watch that is cut short has no verdict. */
+    public static final int UNKNOWN_RECOVERY = 29;
+
+    private static final int OF_BUILD = Math.max(UNKNOWN_RECOVERY, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

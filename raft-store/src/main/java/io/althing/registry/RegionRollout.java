@@ -50,7 +50,9 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
 
     /** What became of the region's users after going back. */
     public enum Recovery {
-        NONE, WATCHING, RECOVERED, NOT_RECOVERED
+        NONE, WATCHING, RECOVERED, NOT_RECOVERED,
+        /** A stop or the next rollout ended the watch. */
+        UNKNOWN
     }
 
     /** A region that has not begun. */

@@ -135,7 +135,7 @@ class ServedFirstStoryTest {
 
         town.doesAt(Town.APPROVER, town.rollout(next).revision(),
                 new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, ""));
-        assertThat(town.part(id, AP).recovery()).isEqualTo(RegionRollout.Recovery.NOT_RECOVERED);
+        assertThat(town.part(id, AP).recovery()).isEqualTo(RegionRollout.Recovery.UNKNOWN);
     }
 
     @Test

@@ -14,7 +14,6 @@ import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
-import io.althing.registry.RegionRollout;
 import io.althing.registry.Table;
 import io.althing.registry.Tag;
 import io.althing.registry.VersionId;
@@ -140,9 +139,7 @@ final class Evolution {
                     p -> p.lifted(e.step(), at.index()), at);
             case Event.RegionRolledBack e -> RolloutEvolution.back(draft, e, at);
             case Event.RegionRecovery e -> RolloutEvolution.part(draft, e.rollout(), e.region(),
-                    p -> p.recovered(e.recovered()
-                            ? RegionRollout.Recovery.RECOVERED
-                            : RegionRollout.Recovery.NOT_RECOVERED, at.index()));
+                    p -> p.recovered(Recoveries.of(draft, e), at.index()));
             case Event.TargetChanged e -> RolloutEvolution.target(draft, e, at);
             case Event.ActualReported e -> RolloutEvolution.actual(draft, e, at);
             case Event.RegionCannotServe e -> RolloutEvolution.unservable(draft, e, at);

@@ -59,6 +59,7 @@ public final class RolloutEnd {
                         .flatMap(r -> story.state().get(Table.ROLLOUTS, id.value()))
                         .ifPresent(r -> unanswered(story, r));
             }
+            Recoveries.withoutVerdict(context.state(), story.state(), id).ifPresent(story::add);
             awaits(story.state(), id, events).ifPresent(story::add);
         }
         return story.accepted();
@@ -122,7 +123,7 @@ public final class RolloutEnd {
             case ROLLING_BACK -> unconfirmed(state, rollout).isEmpty()
                     ? moved(rollout, Rollout.State.ROLLED_BACK, "confirmed by every region; " + rollout.why())
                     : List.of();
-            case ROLLED_BACK -> recovered(rollout, parts);
+            case ROLLED_BACK -> Recoveries.verdict(rollout, parts);
             case PAUSED -> back(parts).size() == parts.size() && !RollbackVoteDecisions.isOpen(state, rollout)
                     ? moved(rollout, Rollout.State.ROLLING_BACK, parts.getLast().why())
                     : List.of();
@@ -334,19 +335,6 @@ public final class RolloutEnd {
         return state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                 .filter(v -> everywhere && v.quarantine().isPresent()).stream()
                 .map(v -> new Event.VersionCleared(rollout.model(), rollout.version(), why));
-    }
-
-    private static List<Event> recovered(Rollout rollout, List<RegionRollout> parts) {
-        List<RegionRollout> reported = parts.stream().filter(p -> p.recovery() != RegionRollout.Recovery.NONE).toList();
-        if (reported.isEmpty() || reported.stream().anyMatch(p -> p.recovery() == RegionRollout.Recovery.WATCHING)) {
-            return List.of();
-        }
-        List<Region> ill = reported.stream().filter(p -> p.recovery() == RegionRollout.Recovery.NOT_RECOVERED)
-                .map(RegionRollout::region).toList();
-        return ill.isEmpty()
-                ? moved(rollout, Rollout.State.RECOVERED, "users recovered in every region; " + rollout.why())
-                : moved(rollout, Rollout.State.ESCALATED,
-                        "users did not recover in " + names(ill) + "; a person must check; " + rollout.why());
     }
 
     private static List<RegionRollout> back(List<RegionRollout> parts) {

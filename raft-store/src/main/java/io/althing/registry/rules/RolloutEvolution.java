@@ -290,7 +290,8 @@ final class RolloutEvolution {
 
     /** Users who did not recover are no better for another word on the same rollback. */
     private static RegionRollout.Recovery unwatched(Draft draft, RegionRollout part) {
-        return part.recovery() == RegionRollout.Recovery.NOT_RECOVERED
+        return (part.recovery() == RegionRollout.Recovery.NOT_RECOVERED
+                || part.recovery() == RegionRollout.Recovery.UNKNOWN)
                 && FeatureLevel.agreed(draft) >= FeatureLevel.LEAVING ? part.recovery() : RegionRollout.Recovery.NONE;
     }
 

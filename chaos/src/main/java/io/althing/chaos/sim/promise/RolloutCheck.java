@@ -154,8 +154,7 @@ final class RolloutCheck {
             case SUCCEEDED, SUCCEEDED_PARTLY -> before.analysed();
             case ROLLING_BACK ->
                 before.active() || before == Rollout.State.MONITORING || before == Rollout.State.ROLLING_BACK;
-            case ROLLED_BACK -> before == Rollout.State.ROLLING_BACK;
-            case RECOVERED -> before == Rollout.State.ROLLING_BACK || before == Rollout.State.ROLLED_BACK;
+            case ROLLED_BACK, RECOVERED -> before == Rollout.State.ROLLING_BACK || before == Rollout.State.ROLLED_BACK;
             case ESCALATED -> before == Rollout.State.ROLLING_BACK || before == Rollout.State.ROLLED_BACK
                     || (before.analysed() && rollout.parts.values().stream().anyMatch(RolloutAccount.Part::full));
             case ABORTED ->
