@@ -53,7 +53,7 @@ record Preview(RegistryState state, Actor reader) {
                 " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
                         ? refused.rejection().detail()
                         : refused.rejection().detail().replaceFirst("\\. .*", "")
-                                + ". To name a version, press \"Roll back\" beside it.");
+                                + (served(model) ? ". To name a version, press \"Roll back\" beside it." : "."));
             case Outcome.Accepted accepted -> {
                 var back = events(accepted, Event.ModelRolledBack.class).filter(event -> event.model().equals(model))
                         .findFirst();
@@ -68,6 +68,10 @@ record Preview(RegistryState state, Actor reader) {
                         + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted);
             }
         };
+    }
+
+    private boolean served(ModelName model) {
+        return state.all(Table.TARGETS, model + "/").stream().anyMatch(target -> target.stable().isPresent());
     }
 
     private static boolean asksForName(Rejection refusal) {
