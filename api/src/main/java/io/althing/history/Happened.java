@@ -33,7 +33,7 @@ public record Happened(long auditIndex, Instant time, Optional<Region> region, S
 
     /** The entry in words. */
     public static Happened of(LogEntry entry) {
-        List<String> words = Words.of(entry.events());
+        List<String> words = Words.ofEntry(entry.events());
         return new Happened(entry.auditIndex(), entry.time(), region(entry), entry.who(),
                 words.isEmpty() ? List.of(entry.entry().action().replace('-', ' ')) : words);
     }

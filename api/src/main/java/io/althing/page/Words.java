@@ -100,6 +100,13 @@ public final class Words {
         return lines;
     }
 
+    /** The sentences for all events of an entry. An abort that changes no traffic, as of a rejected request, rolls no region back. */
+    public static List<String> ofEntry(List<Event> events) {
+        boolean unchanged = events.stream().noneMatch(Event.TargetChanged.class::isInstance) && events.stream()
+                .anyMatch(event -> event instanceof Event.RolloutMoved e && e.state() == Rollout.State.ABORTED);
+        return of(events.stream().filter(event -> !(unchanged && event instanceof Event.RegionRolledBack)).toList());
+    }
+
     private static String in(Optional<GitCommit> commit) {
         return commit.map(found -> ", commit " + found.brief()).orElse("");
     }

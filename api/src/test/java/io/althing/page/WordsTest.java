@@ -28,6 +28,18 @@ class WordsTest {
     }
 
     @Test
+    void an_abort_rolls_regions_back_only_if_the_rollout_had_begun() {
+        Town town = Town.serving();
+        town.does(Town.OPERATOR, new Command.AbortRollout(town.rollout(Town.V2), "not today"));
+        assertThat(Words.ofEntry(town.last())).singleElement().asString().contains("rollout aborted", "not today");
+
+        RolloutId begun = town.rollout(Town.V3);
+        town.advance(begun, Town.AP);
+        town.does(Town.OPERATOR, new Command.AbortRollout(begun, "slow"));
+        assertThat(Words.ofEntry(town.last())).anyMatch(line -> line.startsWith("ap-south rolled back"));
+    }
+
+    @Test
     void rare_failures_do_not_look_like_none() {
         assertThat(Words.rate(40, 1_000_000)).isEqualTo("0.0040 %");
         assertThat(Words.rate(0, 1_000_000)).isEqualTo("0.00 %");
