@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -94,13 +95,19 @@ final class RolloutMeters {
             List<SortedMap<String, Json>> all = events.items().stream().filter(Json.JObject.class::isInstance)
                     .map(event -> ((Json.JObject) event).fields()).toList();
             all.stream().filter(event -> is(event, "rollout-requested") || is(event, "rollout-moved"))
-                    .forEach(this::reached);
+                    .filter(event -> !staysRolledBack(event, all)).forEach(this::reached);
             failedRecoveries.increment((double) all.stream().filter(RolloutMeters::unrecovered).count());
             if (all.stream().anyMatch(event -> is(event, "target-changed") || is(event, "local-rollback-reported"))
                     && all.stream().anyMatch(RolloutMeters::harmed)) {
                 rollbacks.increment();
             }
         }
+    }
+
+    /** A watch of users that ends without a verdict repeats the state. */
+    private static boolean staysRolledBack(SortedMap<String, Json> move, List<SortedMap<String, Json>> all) {
+        return Json.string("rolled-back").equals(move.get("state")) && all.stream().anyMatch(
+                event -> is(event, "region-recovery") && Objects.equals(event.get("rollout"), move.get("rollout")));
     }
 
     private void reached(SortedMap<String, Json> event) {

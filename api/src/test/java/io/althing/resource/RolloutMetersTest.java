@@ -92,6 +92,19 @@ class RolloutMetersTest {
     }
 
     @Test
+    void a_rollout_that_is_rolled_back_and_then_stopped_counts_once(@TempDir Path data) {
+        town.advance(town.rollout(Town.V2), Town.AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "no better"));
+        try (TestRegion region = TestRegion.start(data)) {
+            replay(region);
+            assertThat(region.anyone().get("/metrics").body()).contains(
+                    "althing_rollouts_total{state=\"rolled-back\"} 1.0", "althing_failed_recoveries_total 0.0");
+        }
+    }
+
+    @Test
     void a_rollout_is_counted_in_the_state_that_it_begins_in(@TempDir Path data) {
         town.rollout(Town.V2);
         try (TestRegion region = TestRegion.start(data)) {

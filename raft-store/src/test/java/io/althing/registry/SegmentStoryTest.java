@@ -172,6 +172,14 @@ class SegmentStoryTest {
     }
 
     @Test
+    void no_region_watches_the_users_of_a_segment_whose_only_version_is_rolled_back() {
+        RolloutId id = pro.rollout(V2);
+        town.advance(id, AP);
+        town.does(OPERATOR, rollback(Optional.of(V2)));
+        assertThat(town.part(id, AP).recovery()).isEqualTo(RegionRollout.Recovery.UNKNOWN);
+    }
+
+    @Test
     void a_stop_of_the_main_model_stops_its_segments_in_those_regions() {
         pro.live(V2);
         town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(AP), "unused"));

@@ -60,6 +60,16 @@ class StopAfterRollbackTest {
         assertThat(town.rollout(id).why()).startsWith("users did not recover in us-east;");
     }
 
+    @Test
+    void a_recovery_names_the_regions_that_serve_nothing() {
+        town.confirmAll();
+        stop(Town.EU);
+        town.does(Town.agent(AP), new Command.ReportRecovery(id, AP, true, "well", Town.signed(AP)));
+        report(true);
+        assertThat(town.rollout(id).why())
+                .startsWith("users recovered in ap-south, us-east, but the model is not served in eu-west");
+    }
+
     private void stop(Region... regions) {
         town.does(OPERATOR, new Command.StopServing(Town.DIGITS, List.of(regions), "no better"));
     }

@@ -296,6 +296,7 @@ final class EmergencyRollback {
                         why));
         targets.forEach(story::add);
         LaterMicroVersions.end(story, context, command, version, why);
+        Recoveries.stopped(story, model);
         return story.accepted();
     }
 

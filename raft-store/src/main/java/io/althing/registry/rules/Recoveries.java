@@ -19,24 +19,30 @@ final class Recoveries {
 
     /** Only a region's own report is signed; the registry ends a watch without knowing the result. */
     static Recovery of(RegistryState state, Event.RegionRecovery event) {
-        if (event.signature().isEmpty() && FeatureLevel.agreed(state) >= FeatureLevel.UNKNOWN_RECOVERY) {
+        if (event.signature().isEmpty() && knowsStops(state)) {
             return Recovery.UNKNOWN;
         }
         return event.recovered() ? Recovery.RECOVERED : Recovery.NOT_RECOVERED;
     }
 
-    /** Regions that stop serving the model have no users to watch. */
-    static List<Event> stopped(RegistryState state, ModelName model, List<Region> regions) {
-        return Rollbacks.latest(state, model).stream()
-                .flatMap(rollout -> with(Rollbacks.parts(state, rollout), Recovery.WATCHING).stream()
-                        .filter(regions::contains)
-                        .<Event>map(region -> new Event.RegionRecovery(rollout.id(), region, false,
-                                "the model was stopped before recovery was reported", Optional.empty())))
-                .toList();
+    /** Regions whose last version of the model the story's command has taken away have no users to watch. */
+    static void stopped(PendingEvents story, ModelName model) {
+        RegistryState state = story.state();
+        Rollbacks.latest(state, model).filter(rollout -> knowsStops(state))
+                .ifPresent(rollout -> with(Rollbacks.parts(state, rollout), Recovery.WATCHING).stream()
+                        .filter(region -> story.events().stream()
+                                .anyMatch(event -> event instanceof Event.TargetChanged e && e.model().equals(model)
+                                        && e.region().equals(region) && e.stable().isEmpty()))
+                        .forEach(region -> story.add(new Event.RegionRecovery(rollout.id(), region, false,
+                                "the model was stopped before recovery was reported", Optional.empty()))));
+    }
+
+    private static boolean knowsStops(RegistryState state) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.UNKNOWN_RECOVERY;
     }
 
     /** Where a rollout that is rolled back moves once no region watches. */
-    static List<Event> verdict(Rollout rollout, List<RegionRollout> parts) {
+    static List<Event> verdict(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
         if (!with(parts, Recovery.WATCHING).isEmpty()) {
             return List.of();
         }
@@ -47,7 +53,19 @@ final class Recoveries {
         }
         return with(parts, Recovery.RECOVERED).isEmpty() || !with(parts, Recovery.UNKNOWN).isEmpty()
                 ? List.of()
-                : List.of(moved(rollout, Rollout.State.RECOVERED, "users recovered in every region"));
+                : List.of(
+                        moved(rollout, Rollout.State.RECOVERED, "users recovered in " + where(state, rollout, parts)));
+    }
+
+    private static String where(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
+        List<Region> empty = parts.stream().map(RegionRollout::region)
+                .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
+                        .filter(target -> target.stable().isEmpty()).isPresent())
+                .toList();
+        return empty.isEmpty() || !knowsStops(state)
+                ? "every region"
+                : RolloutEnd.names(with(parts, Recovery.RECOVERED)) + ", but the model is not served in "
+                        + RolloutEnd.names(empty);
     }
 
     /** Tells pagers and watchers that the last watch has ended, if the rollout stays rolled back. */

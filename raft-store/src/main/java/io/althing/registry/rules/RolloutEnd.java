@@ -123,7 +123,7 @@ public final class RolloutEnd {
             case ROLLING_BACK -> unconfirmed(state, rollout).isEmpty()
                     ? moved(rollout, Rollout.State.ROLLED_BACK, "confirmed by every region; " + rollout.why())
                     : List.of();
-            case ROLLED_BACK -> Recoveries.verdict(rollout, parts);
+            case ROLLED_BACK -> Recoveries.verdict(state, rollout, parts);
             case PAUSED -> back(parts).size() == parts.size() && !RollbackVoteDecisions.isOpen(state, rollout)
                     ? moved(rollout, Rollout.State.ROLLING_BACK, parts.getLast().why())
                     : List.of();

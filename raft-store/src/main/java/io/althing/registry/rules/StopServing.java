@@ -56,9 +56,7 @@ final class StopServing {
         next.ifPresent(r -> Succession.leave(story, r, regions::contains, why));
         serving.forEach(region -> story.add(new Event.TargetChanged(command.model(), region, Optional.empty(),
                 Optional.empty(), why)));
-        if (context.follows(FeatureLevel.UNKNOWN_RECOVERY)) {
-            story.addAll(Recoveries.stopped(story.state(), command.model(), regions));
-        }
+        Recoveries.stopped(story, command.model());
         return story.accepted();
     }
 
