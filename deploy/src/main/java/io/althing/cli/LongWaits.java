@@ -9,6 +9,8 @@ import java.util.regex.Pattern;
 
 /** The waits of a watched rollout that may last for days, and that none of its events announces. Any thread. */
 final class LongWaits {
+    /** The one line that a rollout's table lacks. */
+    static final String RECOVERY = "waiting until the regions have seen whether their users recover";
     private static final Set<String> RULES = Set.of("frozen", "window", "person", "failing", "dependency");
     private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
@@ -27,7 +29,7 @@ final class LongWaits {
                 });
         if (Views.text(whole.path("rollout"), "state").equals("rolled-back")
                 && whole.findValuesAsText("recovery").contains("watching")) {
-            lines.put("recovery", "waiting until the regions have seen whether their users recover");
+            lines.put("recovery", RECOVERY);
         }
         Set<String> before = told;
         told = Set.copyOf(lines.keySet());

@@ -93,6 +93,7 @@ final class RolloutWatch {
                 List<String> begun = waits.begun(now.json());
                 if (lastSeen.isEmpty() || ended.isPresent()) {
                     showWhole(now, served);
+                    begun.stream().filter(LongWaits.RECOVERY::equals).forEach(cluster::progress);
                 } else {
                     begun.forEach(cluster::progress);
                 }
