@@ -263,6 +263,9 @@ async function unseenFailure({dataset: {post}}) {
     ? `By now ${now.version} is quarantined for another reason (${now.quarantine}).` : undefined;
 }
 
+// one at a time, since each writes the same list
+let verification = Promise.resolve();
+
 async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const ok = dialog.querySelector('#ask-ok');
@@ -293,9 +296,12 @@ async function send() {
     ok.disabled = false;
     return;
   }
+  const slow = setTimeout(() => { if (sent === request) fault.textContent = 'Sent; this node has not answered yet'; }, 3000);
   const answer = await fetch(post, {
     method, headers: {'Content-Type': 'application/json', 'X-Requested-With': 'console', 'Idempotency-Key': request.key, 'If-Match': seen ? `"${seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
   }).catch(() => undefined);
+  clearTimeout(slow);
+  if (sent === request) fault.textContent = '';
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);
   const done = answer?.ok && said;
@@ -496,7 +502,8 @@ document.addEventListener('click', async event => {
   if (button && 'signOut' in button.dataset) signOut(button);
   if (button?.dataset.verify) {
     content.dataset.still = 'yes';
-    (await import(button.dataset.program)).verify(Number(button.dataset.verify), document.querySelector('#verification'));
+    verification = verification.catch(() => {})
+      .then(async () => (await import(button.dataset.program)).verify(Number(button.dataset.verify), document.querySelector('#verification')));
   }
 });
 // a key that is held would answer a question that nobody has read yet
