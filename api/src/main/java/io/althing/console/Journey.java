@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.history.Difference;
 import io.althing.page.Words;
 import io.althing.registry.Clock;
 import io.althing.registry.Region;
@@ -65,8 +66,9 @@ public record Journey(Rollout rollout, List<Part> parts) {
         boolean fixed = part.phase() != RegionRollout.Phase.CANARY
                 || policy.steps().get(part.step()) instanceof RegionPolicy.Step.SetWeight;
         boolean never = part.phase() == RegionRollout.Phase.WAITING && rollout.state().ended();
-        return new Part(part.region(), never ? "not begun" : Words.of(part.phase()),
-                fixed ? part.weightBasisPoints() : 0, steps(policy, part, rollout.version()),
+        return new Part(part.region(), never ? "not begun" : Words.phase(rollout, part),
+                fixed ? part.weightBasisPoints() : 0,
+                steps(policy, part, Difference.previous(state, rollout, part), rollout.version()),
                 quarantine(state, rollout, part) + waits,
                 part.phase() == RegionRollout.Phase.CANARY
                         && (part.passed() < part.step() || StepGates.next(state, rollout.id(), part.region(), now)
@@ -103,7 +105,12 @@ public record Journey(Rollout rollout, List<Part> parts) {
                             ? "not confirmed yet, may still serve " + rollout.version() + "; "
                             : "";
                 }).orElse("") + part.why()
-                + (part.recovery() == RegionRollout.Recovery.WATCHING ? "; watches whether its users recover" : "");
+                + switch (part.recovery()) {
+                    case WATCHING -> "; watches whether its users recover";
+                    case NOT_RECOVERED -> "; its users did not recover";
+                    case UNKNOWN -> "; not known whether its users recovered";
+                    case NONE, RECOVERED -> "";
+                };
     }
 
     /** A region stays promoted in the rollout whatever it serves; this tells where the two differ. */
@@ -141,8 +148,9 @@ public record Journey(Rollout rollout, List<Part> parts) {
                 .map(canary -> canary + " has " + share + " of the users now");
     }
 
-    private static List<Step> steps(RegionPolicy policy, RegionRollout part, VersionId version) {
-        boolean direct = part.unjudged(version) && (part.full() || part.step() < 0 || part.previous().isEmpty());
+    private static List<Step> steps(RegionPolicy policy, RegionRollout part, Optional<VersionId> previous,
+            VersionId version) {
+        boolean direct = previous.isEmpty() || (previous.get().equals(version) && (part.full() || part.step() < 0));
         var steps = new ArrayList<Step>();
         for (int i = direct ? policy.steps().size() - 1 : 0; i < policy.steps().size(); i++) {
             if (policy.steps().get(i).basisPoints() > 0) {

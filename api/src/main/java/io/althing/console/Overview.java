@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Freeze;
 import io.althing.registry.Index;
 import io.althing.registry.Leftover;
@@ -275,7 +276,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
 
     /** Whether it is certain that regions themselves said how users did: below feature level 29, the next rollout ends all watches as not recovered. */
     private static boolean ownReports(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        return parts.stream().anyMatch(part -> part.recovery() == RegionRollout.Recovery.WATCHING)
+        return FeatureLevel.agreed(state) >= FeatureLevel.UNKNOWN_RECOVERY
+                || parts.stream().anyMatch(part -> part.recovery() == RegionRollout.Recovery.WATCHING)
                 || state.get(Table.LATEST_ROLLOUTS, rollout.model().value())
                         .filter(latest -> latest.rollout().equals(rollout.id())).isPresent();
     }

@@ -13,6 +13,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
+import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -36,14 +37,38 @@ record Preview(RegistryState state, Actor reader) {
             return "The rollback has begun and stands. This ends the rollout without waiting for its regions, and it will not escalate"
                     + " if one does not confirm.";
         }
-        if (rollout.state().ended()
-                || !(outcome(new Command.AbortRollout(rollout.id(), REASON)) instanceof Outcome.Accepted accepted)) {
+        return rollout.state().ended() ? "" : ending(rollout, new Command.AbortRollout(rollout.id(), REASON));
+    }
+
+    String reject(Rollout rollout) {
+        return ending(rollout, new Command.ApproveRollout(rollout.id(), Command.ApprovalMeaning.REJECT, REASON));
+    }
+
+    private String ending(Rollout rollout, Command command) {
+        if (!(outcome(command, Optional.of(rollout.revision())) instanceof Outcome.Accepted accepted)) {
             return "";
         }
-        return Stream.concat(targets(accepted).map(target -> target.region() + serves(target)),
-                keeping(new VersionRef(rollout.model(), rollout.version()), rollout.scope(), accepted)
-                        .map(region -> region + " will keep " + rollout.version() + "."))
-                .collect(Collectors.joining(" "));
+        Stream<String> kept = keeping(new VersionRef(rollout.model(), rollout.version()), rollout.scope(), accepted)
+                .filter(region -> rollout.state() != Rollout.State.AWAITING_APPROVAL)
+                .map(region -> region + " will keep " + rollout.version() + ".");
+        return Stream
+                .of(targets(accepted).map(target -> target.region() + serves(target)), kept,
+                        retiring(rollout, accepted).stream())
+                .flatMap(sentences -> sentences).collect(Collectors.joining(" "));
+    }
+
+    /** The regions that have served the version before, and lose it as a rollback target. */
+    private Optional<String> retiring(Rollout rollout, Outcome.Accepted accepted) {
+        RegistryState after = Registry.after(state, accepted, Instant.now());
+        String regions = rollout.scope().stream().filter(region -> {
+            String key = Table.key(rollout.model(), region, rollout.version());
+            return state.get(Table.SERVED, key).filter(served -> !served.retired()).isPresent()
+                    && after.get(Table.SERVED, key).filter(Served::retired).isPresent();
+        }).map(Region::value).collect(Collectors.joining(", "));
+        return regions.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Rollbacks in " + regions + " will not return to " + rollout.version()
+                        + " until it is rolled out there again.");
     }
 
     /** @param version empty for the one that the registry chooses */
@@ -151,13 +176,17 @@ record Preview(RegistryState state, Actor reader) {
                             : "")
                             + (watched
                                     ? "Regions still watch whether users recover from " + former.version()
-                                            + ". If this rollout begins before they know, that counts as not recovered and may alert a person. "
+                                            + ". If this rollout begins before they know, the watch ends without a result, which may alert a person. "
                                     : "");
                 }).orElse("");
     }
 
     private Outcome outcome(Command command) {
-        return Registry.dryRun(state, new Proposal("console", reader, new NodeId("console"), Optional.empty(), command),
+        return outcome(command, Optional.empty());
+    }
+
+    private Outcome outcome(Command command, Optional<Long> seen) {
+        return Registry.dryRun(state, new Proposal("console", reader, new NodeId("console"), seen, command),
                 StepGates.clock(state, Instant.now()).time());
     }
 

@@ -128,8 +128,9 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
 
     /** What a person is told who is about to lift the version's quarantine. */
     public String liftWords(VersionId version) {
-        return version + " may be rolled out again, and a rollback may return to it" + main
-                .map(model -> ", unless " + model + " has its files in quarantine: lift that there, too.").orElse(".");
+        return version + " may be rolled out again" + main
+                .map(model -> ", unless " + model + " has its files in quarantine: lift that there, too.").orElse(".")
+                + " Rollbacks may return to it, but not in regions where it was rolled back or stopped: those need a new rollout of it first.";
     }
 
     /** What a person is told who is about to stop serving the model. */

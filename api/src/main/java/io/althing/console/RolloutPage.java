@@ -38,7 +38,8 @@ import java.util.stream.Stream;
  * @param onStart what its beginning would end of the rollout before
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reach, Journey journey, boolean approvable,
-        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onStart,
+        List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onReject,
+        String onStart,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Difference.Replaced> replaced, List<Shares> shares,
         List<StoryLine> story) {
@@ -144,6 +145,9 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
         if (action.path().endsWith("/promote")) {
             return promotion.effect(action);
         }
+        if (action.name().equals("Reject")) {
+            return onReject;
+        }
         if (action.name().equals("Approve")) {
             return onStart.strip();
         }
@@ -191,7 +195,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                                 .noneMatch(layout.actor().people()::contains),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
-                preview.abort(rollout), preview.nextRollout(rollout.model()), List.of(),
+                preview.abort(rollout), preview.reject(rollout), preview.nextRollout(rollout.model()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of()));
     }
@@ -205,6 +209,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
 
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
         return new RolloutPage(layout, recall, reach, journey, approvable, approvers, promotion, waivable, onAbort,
+                onReject,
                 onStart, live,
                 votes, difference, replaced, traffic, happened);
     }

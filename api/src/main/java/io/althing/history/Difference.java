@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** In what a version differs from the one before it: data, code, metrics, files and all else that was registered with it. */
 public record Difference(VersionId before, List<FieldChange> changes) {
@@ -51,7 +52,8 @@ public record Difference(VersionId before, List<FieldChange> changes) {
         return regions.entrySet().stream().map(each -> new Replaced(each.getKey(), each.getValue())).toList();
     }
 
-    private static Optional<VersionId> previous(RegistryState state, Rollout rollout, RegionRollout part) {
+    /** What the rollout's version is compared with in the region, or would be if it were approved now. */
+    public static Optional<VersionId> previous(RegistryState state, Rollout rollout, RegionRollout part) {
         return rollout.state() == Rollout.State.AWAITING_APPROVAL
                 ? state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
                         .flatMap(target -> toBeReplaced(state, target))
@@ -71,7 +73,11 @@ public record Difference(VersionId before, List<FieldChange> changes) {
     }
 
     static Difference between(ModelVersion old, ModelVersion fresh) {
-        return new Difference(old.version(), FieldChange.between(registered(old), registered(fresh)));
+        Stream<FieldChange> formats = old.artifacts().stream().flatMap(was -> fresh.artifacts().stream()
+                .filter(is -> is.name().equals(was.name()) && !is.format().equals(was.format()))
+                .map(is -> new FieldChange("formats." + is.name(), was.format(), is.format())));
+        return new Difference(old.version(),
+                Stream.concat(FieldChange.between(registered(old), registered(fresh)).stream(), formats).toList());
     }
 
     /** What was registered: where the version comes from by plain names, and files by theirs. */

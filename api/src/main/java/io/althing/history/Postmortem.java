@@ -271,7 +271,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                 .map(metric -> new Metric(metric.name(), metric.kind(), metric.canary(), metric.stable())).toList();
         // a region keeps the word that it began with until something else is said of it
         String why = part.phase() != RegionRollout.Phase.WAITING && part.why().equals("waiting") ? "" : part.why();
-        return new Part(region, Words.of(part.phase()), why,
+        return new Part(region, Words.phase(rows.rollout(), part), why,
                 Exposure.of(periods.stream().filter(period -> period.region().equals(region)).toList(), now), metrics,
                 rows.votes().stream().filter(vote -> vote.region().equals(region)).findFirst()
                         .map(vote -> new Voted(vote.choice(), vote.basis())));

@@ -36,6 +36,11 @@ public final class Words {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
+    /** Where a region stands. An abort rolls nothing back where the rollout had not begun. */
+    public static String phase(Rollout rollout, RegionRollout part) {
+        return rollout.state() == Rollout.State.ABORTED && part.step() < 0 ? "not begun" : of(part.phase());
+    }
+
     /** A share of traffic. */
     public static String share(int basisPoints) {
         return BasisPoints.percent(basisPoints);

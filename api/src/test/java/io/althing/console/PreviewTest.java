@@ -4,9 +4,11 @@ import static io.althing.registry.Town.DIGITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.history.Difference;
+import io.althing.registry.Command;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,31 @@ class PreviewTest {
         RolloutPage page = RolloutPage.of(town.state(), town.requests(Town.V3), FRAME).orElseThrow();
         assertThat(page.difference()).map(Difference::before).contains(Town.V2);
         assertThat(page.effect(page.actions().getFirst())).contains("the monitoring of v2 ends");
+    }
+
+    @Test
+    void an_approver_sees_the_steps_by_which_the_holdbacks_version_would_return() {
+        town.live(Town.V2);
+        RolloutPage page = RolloutPage.of(town.state(), town.requests(Town.V1), FRAME).orElseThrow();
+        assertThat(page.journey().parts()).allSatisfy(part -> assertThat(part.steps()).hasSizeGreaterThan(1));
+        assertThat(page.onAbort()).doesNotContain("will keep");
+    }
+
+    @Test
+    void ending_a_request_says_that_its_version_is_no_rollback_target_then() {
+        Town plain = Town.serving();
+        plain.live(Town.V2);
+        plain.live(Town.V3);
+        RolloutId id = plain.requests(Town.V2);
+        assertThat(List.of(new Preview(plain.state(), Town.OPERATOR).abort(plain.rollout(id)),
+                new Preview(plain.state(), Town.APPROVER).reject(plain.rollout(id))))
+                .allSatisfy(words -> assertThat(words)
+                        .contains("Rollbacks in ap-south, eu-west, us-east will not return to v2"));
+
+        plain.does(Town.OPERATOR, new Command.AbortRollout(id, "a slip"));
+        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words()).contains("will serve digits v1");
+        assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().journey().parts())
+                .extracting(Journey.Part::phase).containsOnly("not begun");
     }
 
     @Test

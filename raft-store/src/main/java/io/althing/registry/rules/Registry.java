@@ -121,6 +121,13 @@ public final class Registry {
         return new Registry((key, statement, signature) -> false).decide(state, proposal, new Applied(0, now, now));
     }
 
+    /** The state as a dry run's outcome would leave it. */
+    public static RegistryState after(RegistryState state, Outcome.Accepted outcome, Instant now) {
+        var draft = new Draft(state);
+        outcome.events().forEach(event -> Evolution.apply(draft, event, new Applied(0, now, now)));
+        return draft;
+    }
+
     /** Why the caller's roles, or their limits, do not allow the command. */
     public static Optional<Rejection> forbidden(RegistryState state, Actor actor, Command command) {
         return CommandRules.forbidden(actor, command).or(() -> TokenDecisions.beyondLimits(state, actor, command));
