@@ -219,7 +219,7 @@ public final class ApiClient {
                 refused = Optional.of(refused.filter(earlier -> earlier.outweighs(answer)).orElse(answer));
             } catch (IOException e) {
                 // on a busy machine, a process that has just started needs longer for its first TLS handshake
-                if (turn == 0 && e instanceof HttpConnectTimeoutException) {
+                if (turns.size() == order.size() && e instanceof HttpConnectTimeoutException) {
                     turns.add(place);
                     continue;
                 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.web.Http;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -12,9 +13,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,13 +41,29 @@ class SlowHandshakeTest {
                         .hasMessageStartingWith("no region gives this file"));
     }
 
-    private static void assertConnectsTwice(Duration connecting, Consumer<ApiClient> ask) throws Exception {
+    @Test
+    void a_region_that_is_down_does_not_use_up_the_second_try() throws Exception {
+        try (var unlistening = new Socket()) {
+            unlistening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            URI down = URI.create("https://127.0.0.1:" + unlistening.getLocalPort());
+            assertConnectsTwice(Duration.ofMillis(700),
+                    client -> assertThatThrownBy(() -> client.send(ApiRequest.get("/v1/models")))
+                            .hasMessageEndingWith("no answer in time"),
+                    new Endpoints.RegionEndpoint("ap-south", down, down, Optional.empty(), 0, 0));
+        }
+    }
+
+    private static void assertConnectsTwice(Duration connecting, Consumer<ApiClient> ask,
+            Endpoints.RegionEndpoint... before) throws Exception {
         try (var silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
                 HttpClient http = Http.client(connecting)) {
             URI api = URI.create("https://127.0.0.1:" + silent.getLocalPort());
             var region = new Endpoints.RegionEndpoint("eu-west", api, api, Optional.empty(), 0, 0);
 
-            ask.accept(ApiClient.of(new Endpoints("test", List.of(region), Optional.empty(), Optional.empty()), http,
+            ask.accept(ApiClient.of(
+                    new Endpoints("test", Stream.concat(Stream.of(before), Stream.of(region)).toList(),
+                            Optional.empty(), Optional.empty()),
+                    http,
                     Optional.empty()));
 
             silent.setSoTimeout(1_000);
