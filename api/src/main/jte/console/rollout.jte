@@ -21,6 +21,7 @@
 </div>
 @if(page.recall().isPresent() && page.reach() != RolloutPage.Reach.SERVED)<p class="note">No region is to serve ${rollout.version().value()} now.@if(!page.recall().get().stopped()) To roll back what is served (${page.recall().get().servedNames()}), open <a href="/console/models/${rollout.model().value()}">the model's page</a>.@endif</p>@endif
 @for(String words : page.whoMay())<p class="note">${words}</p>@endfor
+@if(!page.whoMay().isEmpty())<p class="note">To act with another token, sign in with it. A cluster of <code>althing up</code> has one for each role in its <code>tokens.json</code>.</p>@endif
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>@template.console.journey(journey = page.journey())
 @if(!page.shares().isEmpty())
 <h3>Share of the traffic that ${rollout.version().value()} had</h3>

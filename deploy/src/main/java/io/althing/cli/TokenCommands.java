@@ -84,7 +84,11 @@ final class TokenCommands {
 
     @Command(description = "Show who has tokens, what they may do, until when, and when the asked node saw them last.")
     int list(@Mixin ClusterOptions cluster) {
-        return cluster.print(Listing.all(cluster.client("admin"), PATH), Views::tokens);
+        return cluster.print(Listing.all(cluster.client("admin"), PATH), (json, out) -> {
+            Views.tokens(json, out);
+            cluster.progress(
+                    "not listed: the initial tokens and those of agents, in each node's token-digests.json; see docs/SECRETS.md");
+        });
     }
 
     /** By the whole digest, or by as much of it as the list shows. */
