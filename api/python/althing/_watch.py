@@ -26,7 +26,7 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool) -> bool:
         voting = rollout.raw["waits"].get(region, {}).get("rule") == "open-rollback-vote"
         if not voting and api.get(f"/v1/regions/{region}").get("absent"):
             raise RolloutFailed(
-                f"{region} is absent and has not confirmed rollout {rollout.id}; `althing region list` shows what it may serve",
+                f"{region} is absent and has not confirmed its latest target; `althing region list` shows what it may serve",
                 rollout,
             )
     if unconfirmed or (until_monitored and rollout.state == "monitoring"):
@@ -47,10 +47,15 @@ def _unconfirmed(rollout: Rollout, targets: dict[str, Json]) -> list[str]:
     return [
         region
         for region, target in targets.items()
-        if target.get("stable") == rollout.version
-        and not target["confirmed"]
-        and target.get("actual", {}).get("stable") != rollout.version
+        if target.get("stable") == rollout.version and not target["confirmed"] and _serves_another(target, rollout.version)
     ]
+
+
+def _serves_another(target: Json, version: str) -> bool:
+    """By the region's last report: as its stable version, or as a canary that it was told to drop."""
+    actual = target.get("actual", {})
+    dropped = actual.get("weightBasisPoints") and actual.get("canary") != target.get("canary", {}).get("version")
+    return bool(actual.get("stable") != version or dropped)
 
 
 def _serves(target: Json, rollout: Rollout) -> bool:

@@ -27,8 +27,15 @@ final class RolloutResult {
         List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).toList();
         return RolloutShares.targets(client, whole).stream()
                 .filter(target -> Views.text(target, "stable").equals(version) && !target.path("confirmed").asBoolean()
-                        && !Views.text(target.path("actual"), "stable").equals(version))
+                        && servesAnother(target, version))
                 .map(target -> Views.text(target, "region")).filter(regions::contains).toList();
+    }
+
+    /** By the region's last report: as its stable version, or as a canary that it was told to drop. */
+    private static boolean servesAnother(JsonNode target, String version) {
+        JsonNode actual = target.path("actual");
+        return !Views.text(actual, "stable").equals(version) || (actual.path("weightBasisPoints").asInt() > 0
+                && !actual.path("canary").equals(target.path("canary").path("version")));
     }
 
     /** Whether the rollout has gone wrong for good. While regions monitor, only its parts tell that another has gone back. */

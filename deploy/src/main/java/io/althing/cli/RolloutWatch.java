@@ -183,8 +183,8 @@ final class RolloutWatch {
     /** An absent region may never confirm. */
     private void requirePresent(ApiClient client, String region) {
         if (client.need(ApiRequest.get("/v1/regions/" + region)).json().path("absent").asBoolean()) {
-            throw new UserError(ExitCode.REFUSED, region + " is absent and has not confirmed rollout " + rollout
-                    + "; `althing region list` shows what it may serve");
+            throw new UserError(ExitCode.REFUSED, region
+                    + " is absent and has not confirmed its latest target; `althing region list` shows what it may serve");
         }
     }
 

@@ -122,6 +122,18 @@ class ExitCodesTest {
     }
 
     @Test
+    void a_version_is_not_back_while_a_region_still_reports_the_canary_that_was_rolled_back() {
+        us.answer("GET /v1/events?tags=false", 200, "").answer("GET /v1/rollouts/" + ID, 200, """
+                {"rollout": {"model": "m", "version": "v1", "state": "succeeded"},
+                 "parts": [{"region": "us-east", "phase": "promoted"}]}""")
+                .answer("GET /v1/models/m/serving", 200, """
+                        {"items": [{"region": "us-east", "stable": "v1", "confirmed": false,
+                                    "actual": {"stable": "v1", "canary": "v2", "weightBasisPoints": 10000}}]}""")
+                .answer("GET /v1/regions/us-east", 200, "{\"absent\": true}");
+        assertThat(run("rollout", "watch", ID)).isEqualTo(ExitCode.REFUSED);
+    }
+
+    @Test
     void a_file_whose_rollout_was_rejected_starts_nothing_and_fails() throws IOException {
         String file = Files.writeString(dir.resolve("rollout.yaml"), "{apiVersion: althing.io/v1, kind: Rollout,"
                 + " metadata: {name: m}, spec: {model: m, version: v1, reason: better}}").toString();
