@@ -101,6 +101,11 @@ class Api:
                     causes[place] = str(error)
                     worth_repeating |= not isinstance(error, Untrusted)
                     continue
+                except InvalidInput as error:
+                    if not (unknown and key):
+                        raise
+                    causes[place] = str(error)
+                    continue
                 except Unanswered as error:
                     causes[place] = str(error)
                     unknown = worth_repeating = True
@@ -139,4 +144,6 @@ def _of_proxy(status: int) -> str:
     remedy = "raise its limit on the size of requests" if status == 413 else "check the address in endpoints.json"
     if status >= 500:
         remedy = "check that it reaches the node"
+    elif status == 429:
+        remedy = "try again later, or raise its rate limit"
     return f"another server, such as a proxy, answers with HTTP {status}; {remedy}"
