@@ -59,8 +59,11 @@ final class ProcessLog implements Closeable {
     private LogEntry entry() throws IOException {
         boolean timed = unreadEntry.isPresent();
         LogEntry first = unreadEntry.orElseGet(() -> LogEntry.untimed(unread.orElseThrow(), time, level));
+        // Java names the cause of a failed start first, and then gives up in two more lines
+        boolean fatal = !timed && LogEntry.isFatal(unread.orElseThrow());
         List<String> more = new ArrayList<>();
-        while (advance() && unreadEntry.isEmpty() && !LogEntry.isFatal(unread.orElseThrow())) {
+        while (advance() && unreadEntry.isEmpty()
+                && (!LogEntry.isFatal(unread.orElseThrow()) || (fatal && unread.orElseThrow().startsWith("Error: ")))) {
             more.add(unread.orElseThrow());
         }
         time = !timed && unread.isEmpty() && file.changed().isAfter(time) ? file.changed() : first.time();
