@@ -43,7 +43,9 @@ final class ReadyVersion {
             }
             Thread.sleep(PAUSE);
             try {
-                version = client.need(read).json();
+                version = client.need(patience.minusNanos(System.nanoTime() - start).compareTo(read.deadline()) < 0
+                        ? read.briefly()
+                        : read).json();
                 trouble = "";
             } catch (UserError e) {
                 if (e.exitCode() != ExitCode.UNREACHABLE
