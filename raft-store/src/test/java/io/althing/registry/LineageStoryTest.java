@@ -168,6 +168,15 @@ public class LineageStoryTest {
     }
 
     @Test
+    void nobody_is_advised_to_roll_out_a_quarantined_component() {
+        town.live(V2);
+        ranker(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(town.refused(OPERATOR, rollout(RANKER, V1)).detail()).contains("It is quarantined")
+                .doesNotContain("rollout start");
+    }
+
+    @Test
     void a_component_that_only_the_holdback_gets_is_not_served() {
         town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 60_000)), policy -> policy);
         ranker(V1);

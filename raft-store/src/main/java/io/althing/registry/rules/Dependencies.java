@@ -128,6 +128,8 @@ public final class Dependencies {
     /** Another rollout would be refused while the component's own runs, or would end its monitoring. */
     private static String remedy(RegistryState state, VersionRef component, List<Region> without) {
         String start = "althing rollout start " + component.model() + " " + component.version() + " ";
+        boolean failed = FeatureLevel.agreed(state) >= FeatureLevel.UNKNOWN_RECOVERY && state
+                .get(Table.VERSIONS, component.key()).flatMap(row -> Segments.quarantine(state, row)).isPresent();
         return Stream
                 .concat(Succession.beside(state, component.model()).stream(),
                         Rollbacks.running(state, component.model()).stream())
@@ -144,7 +146,10 @@ public final class Dependencies {
                                     ? ""
                                     : ". That one leaves out " + RolloutEnd.names(outside) + ", so then: " + start
                                             + TokenDecisions.option(outside));
-                }).orElseGet(() -> ". To serve it there: " + start + TokenDecisions.option(without));
+                })
+                .orElseGet(() -> failed
+                        ? ". It is quarantined: use a version that does not need it, by a rollback or a rollout"
+                        : ". To serve it there: " + start + TokenDecisions.option(without));
     }
 
     /** Whether the version is the stable one of at least half of the users by the region's target, and has users by its last report. */
