@@ -87,6 +87,8 @@ public final class WrittenPolicy {
             flattenList(path, node, other, into);
         } else if (node.isValueNode()) {
             into.put(path, node.isBigDecimal() ? node.decimalValue().toPlainString() : node.asText());
+        } else if (node.valueStream().anyMatch(item -> item.asText().contains(",") || item.asText().contains("\""))) {
+            into.put(path, node.toString());
         } else {
             into.put(path, node.toString().replace("\"", ""));
         }
