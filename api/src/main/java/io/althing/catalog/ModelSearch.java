@@ -7,7 +7,6 @@ import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -83,6 +82,6 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
     }
 
     static boolean contains(String text, String part) {
-        return text.toLowerCase(Locale.ROOT).contains(part.toLowerCase(Locale.ROOT));
+        return Hint.folded(text).contains(Hint.folded(part));
     }
 }

@@ -3,6 +3,7 @@ package io.althing.console;
 import io.althing.catalog.Order;
 import io.althing.catalog.Period;
 import io.althing.http.Problems;
+import io.althing.registry.Hint;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -120,8 +120,8 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         if (!wanted.containsKey(field)) {
             return true;
         }
-        String all = String.join("\n", texts).toLowerCase(Locale.ROOT);
-        for (String word : text(field).toLowerCase(Locale.ROOT).replace('\t', ' ').replace('\u3000', ' ')
+        String all = Hint.folded(String.join("\n", texts));
+        for (String word : Hint.folded(text(field)).replace('\t', ' ').replace('\u3000', ' ')
                 .replace('\u00a0', ' ').split(" ", -1)) {
             if (!all.contains(word)) {
                 return false;

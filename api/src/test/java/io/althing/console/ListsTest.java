@@ -99,9 +99,9 @@ class ListsTest {
     @Test
     void words_are_found_whatever_characters_they_have() {
         region.propose(Town.OPERATOR,
-                new Command.CreateModel(new ModelName("odd"), "Größe \"XL\" in C:\\Data\n顧客", "ben"));
+                new Command.CreateModel(new ModelName("odd"), "İpek ΠΡΟΣΦΟΡΑ Größe \"XL\" in C:\\Data\n顧客", "ben"));
 
-        for (String word : List.of("GRÖßE", "\"xl\"", "c:\\data", "顧客")) {
+        for (String word : List.of("ipek", "ΠΡΟΣ", "GRÖßE", "\"xl\"", "c:\\data", "顧客")) {
             assertThat(listed("/console/models?q=" + Search.encoded(word))).as(word).containsExactly("odd");
         }
     }
