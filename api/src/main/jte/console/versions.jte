@@ -15,7 +15,7 @@
 <tr class="${page.description().differs() ? "differs" : null}"><th scope="row">Description@if(page.description().differs()) <small>differs</small>@endif</th>@for(var column : columns)<td>${column.version().description().isEmpty() ? "–" : column.version().description()}</td>@endfor</tr>
 <tr><th scope="row">Registered</th>@for(var column : columns)<td>@template.console.time(at = column.version().createdAt())
 @if(column.by().isPresent())<div>by ${column.by().get()}</div>@endif
-@if(!column.formerly().isEmpty())<div>as ${column.formerly().getLast().model().value()} ${column.formerly().getLast().version().value()}</div>@endif
+@if(column.registeredAs().isPresent())<div>as ${column.registeredAs().get().model().value()} ${column.registeredAs().get().version().value()}</div>@endif
 <div class="links">@if(column.registered().isPresent())<a href="/console/audit/${column.registered().get().auditIndex()}">entry ${column.registered().get().auditIndex()}</a> @endif<a href="/console/audit?model=${model}&amp;version=${column.name()}">${column.formerly().isEmpty() ? "all its entries" : "entries under this name"}</a>
 @for(var name : column.formerly()) <a href="/console/audit?model=${name.model().value()}&amp;version=${name.version().value()}">entries as ${name.model().value()} ${name.version().value()}</a>@endfor</div></td>@endfor</tr>
 <tr><th scope="row">Stage</th>@for(var column : columns)<td>@template.console.stages(stages = column.entry().stages())

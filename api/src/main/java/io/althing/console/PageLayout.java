@@ -51,11 +51,6 @@ public record PageLayout(String title, String section, Region region, Actor acto
                 && actor.limits().stream().allMatch(limits -> model.map(limits::include).orElse(true));
     }
 
-    /** Whether the reader may move the rollout. */
-    boolean operates(Rollout rollout) {
-        return has(Actor.Role.OPERATOR) && reaches(rollout);
-    }
-
     /** Whether the reader may lift the freeze. */
     public boolean lifts(Freeze freeze) {
         return has(Actor.Role.OPERATOR)
@@ -63,15 +58,10 @@ public record PageLayout(String title, String section, Region region, Actor acto
                         .allMatch(limits -> limits.contain(new Actor.Limits(freeze.models(), freeze.regions())));
     }
 
-    /** Whether the reader may reject the rollout. */
-    boolean approves(Rollout rollout) {
-        return has(Actor.Role.APPROVER) && reaches(rollout);
-    }
-
-    /** Whether the reader's roles hold for the rollout's model and regions. */
-    boolean reaches(Rollout rollout) {
-        return actor.limits().stream()
-                .allMatch(limits -> limits.include(rollout.model()) && limits.include(rollout.scope()));
+    /** Whether the reader's roles hold for the rollout's model and regions, and for a segment's main model. */
+    boolean reaches(Rollout rollout, Optional<ModelName> main) {
+        return actor.limits().stream().allMatch(limits -> limits.include(rollout.model())
+                && limits.include(rollout.scope()) && main.map(limits::include).orElse(true));
     }
 
     boolean has(Actor.Role role) {

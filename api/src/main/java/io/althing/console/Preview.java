@@ -60,11 +60,14 @@ record Preview(RegistryState state, Actor reader) {
     /** The regions that have served the version before, and lose it as a rollback target. */
     private Optional<String> retiring(Rollout rollout, Outcome.Accepted accepted) {
         RegistryState after = Registry.after(state, accepted, Instant.now());
-        String regions = rollout.scope().stream().filter(region -> {
-            String key = Table.key(rollout.model(), region, rollout.version());
-            return state.get(Table.SERVED, key).filter(served -> !served.retired()).isPresent()
-                    && after.get(Table.SERVED, key).filter(Served::retired).isPresent();
-        }).map(Region::value).collect(Collectors.joining(", "));
+        String regions = rollout.scope().stream()
+                .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
+                        .flatMap(ServingTarget::stable).filter(rollout.version()::equals).isEmpty())
+                .filter(region -> {
+                    String key = Table.key(rollout.model(), region, rollout.version());
+                    return state.get(Table.SERVED, key).filter(served -> !served.retired()).isPresent()
+                            && after.get(Table.SERVED, key).filter(Served::retired).isPresent();
+                }).map(Region::value).collect(Collectors.joining(", "));
         return regions.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Rollbacks in " + regions + " will not return to " + rollout.version()

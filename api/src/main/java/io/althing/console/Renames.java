@@ -18,10 +18,9 @@ record Renames(LogWalk log) {
 
     private record Former(VersionRef name, Instant until) {}
 
-    /** The names that the version has had since this audit entry, the latest first. */
+    /** The name that the version had before each rename since this audit entry, the latest first. */
     List<VersionRef> former(VersionRef present, long since) {
-        return names(present, since).stream().map(Former::name).distinct().filter(other -> !other.equals(present))
-                .toList();
+        return names(present, since).stream().map(Former::name).toList();
     }
 
     /** At which times of its life the version had its present name, whatever its model was called. */

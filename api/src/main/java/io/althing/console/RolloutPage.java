@@ -11,6 +11,7 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -94,12 +95,12 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
     public List<Action> actions() {
         Rollout.State state = journey.rollout().state();
         String path = "/v1/rollouts/" + journey.rollout().id() + "/";
-        boolean operates = layout.operates(journey.rollout());
+        boolean operates = may(Actor.Role.OPERATOR);
         return switch (state) {
             case AWAITING_APPROVAL -> List.of(
                     new Action("Approve", path + "approve", approvable, "comment", "{\"meaning\":\"approve\"}",
                             "go"),
-                    new Action("Reject", path + "approve", layout.approves(journey.rollout()), "comment",
+                    new Action("Reject", path + "approve", may(Actor.Role.APPROVER), "comment",
                             "{\"meaning\":\"reject\"}", ""),
                     new Action("Abort", path + "abort", operates, "reason", "{}", ""));
             case RUNNING -> Stream.of(List.of(new Action("Pause", path + "pause", operates, "reason", "{}", "")),
@@ -119,6 +120,10 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
         };
     }
 
+    private boolean may(Actor.Role role) {
+        return layout.has(role) && layout.reaches(journey.rollout(), recall.flatMap(Recall::main));
+    }
+
     /** Who may press the buttons that the reader may not. */
     public List<String> whoMay() {
         Rollout rollout = journey.rollout();
@@ -127,13 +132,15 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
             notes.add("Approval needs the role " + approvers.stream().map(Words::of).collect(Collectors.joining(" or "))
                     + " for this model and its regions, and somebody who has neither requested nor approved this rollout.");
         }
-        if (!layout.operates(rollout) && !actions().isEmpty()) {
+        if (!may(Actor.Role.OPERATOR) && !actions().isEmpty()) {
             notes.add("Steering this rollout needs the role operator for " + rollout.model() + " in "
                     + rollout.scope().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
         }
         if (reach != Reach.GONE && !recall.map(Recall::allowed).orElse(true)) {
             notes.add("A rollback needs the role operator for " + rollout.model() + " in at least one region.");
         }
+        recall.flatMap(Recall::main).filter(main -> !notes.isEmpty()).ifPresent(
+                main -> notes.add("For a segment, the roles must also hold for its main model " + main + "."));
         return notes;
     }
 
@@ -188,7 +195,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                                 rollout.version())),
                 Reach.of(state, rollout), Journey.of(state, rollout, now),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL
-                        && layout.reaches(rollout)
+                        && layout.reaches(rollout, Segment.heldBy(state, rollout.model()).map(Segment::model))
                         && Approvals.wanted(state, rollout).stream().anyMatch(layout.actor()::has)
                         && Stream.concat(rollout.requesters().stream(),
                                 rollout.approvals().stream().flatMap(approval -> approval.people().stream()))

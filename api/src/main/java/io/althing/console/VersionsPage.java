@@ -62,21 +62,32 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
      *
      * @param madeFrom the first few of each kind
      * @param registered its entry in the audit log; empty if that cannot be read
-     * @param formerly its earlier names, the latest first
+     * @param renamedFrom its name before each rename, the latest first
      * @param rollouts the newest first
      */
     public record Column(VersionEntry entry, List<Relative> madeOf, List<Relative> madeFrom,
             Optional<Happened> registered,
-            List<VersionRef> formerly, List<Rollout> rollouts) {
+            List<VersionRef> renamedFrom, List<Rollout> rollouts) {
         public Column {
             madeOf = List.copyOf(madeOf);
             madeFrom = List.copyOf(madeFrom);
-            formerly = List.copyOf(formerly);
+            renamedFrom = List.copyOf(renamedFrom);
             rollouts = List.copyOf(rollouts);
         }
 
         public ModelVersion version() {
             return entry.version();
+        }
+
+        /** Its other names, the latest first. */
+        public List<VersionRef> formerly() {
+            var present = new VersionRef(version().model(), version().version());
+            return renamedFrom.stream().distinct().filter(other -> !other.equals(present)).toList();
+        }
+
+        /** Its first name, unless it has that now. */
+        public Optional<VersionRef> registeredAs() {
+            return renamedFrom.reversed().stream().findFirst().filter(formerly()::contains);
         }
 
         /** Who registered it. */
@@ -218,7 +229,8 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         List<Map<String, String>> each = columns.stream().map(Column::entry).map(facts).toList();
         return new Group(title, each.stream().flatMap(map -> map.keySet().stream()).distinct().sorted()
                 .map(name -> new Fact(name, each.stream()
-                        .map(map -> "".equals(map.get(name)) ? "(empty)" : map.getOrDefault(name, "")).toList(),
+                        .map(map -> "".equals(map.get(name)) ? "(empty)" : Pairs.visible(map.getOrDefault(name, "")))
+                        .toList(),
                         title.equals("Metrics")))
                 .toList());
     }

@@ -203,6 +203,15 @@ async function unseenQuarantine(button, body) {
   return now.quarantine && !shown.includes(now.quarantine) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
 }
 
+// A version that was never rolled out can be deleted, and its name be given to other files.
+async function unseenReplacement({dataset: {created}}, body) {
+  if (!created) return undefined;
+  const {model, version} = JSON.parse(body);
+  const now = await read(`/v1/models/${model}/versions/${version}?consistency=local`);
+  const news = `By now ${version} is the name of another version than this page showed.`;
+  return now?.createdAt && Date.parse(now.createdAt) !== Number(created) && !dialog.querySelector('#ask-what').textContent.includes(news) ? news : undefined;
+}
+
 // A region that has stopped serving the model since the page was made has nothing to compare a canary with.
 async function unseenStop(button, body) {
   if (button.dataset.post !== '/v1/rollouts') return undefined;
@@ -281,7 +290,7 @@ async function send() {
   ok.disabled = true;
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = (await Promise.all([unseenQuarantine, unseenStop, unseenEnd, unseenLoss, unseenRegions, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
+  const news = (await Promise.all([unseenQuarantine, unseenReplacement, unseenStop, unseenEnd, unseenLoss, unseenRegions, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
   if ((starts || /\/(lift-quarantine|approve|promote|resume)$/.test(post)) && (!dialog.open || sent !== request)) return;
   if (news) {

@@ -60,7 +60,7 @@ class EndedRolloutTest {
         Moves.replace(region, Town.V2, Town.EU);
         rollBack("v2");
         assertThat(page("/console/rollouts?q=harm&state=rolled+back"))
-                .contains(">digits v2<", "quarantined since: rolled back: harm").doesNotContain(">digits v1<");
+                .contains(">digits v2<", "quarantined now: rolled back: harm").doesNotContain(">digits v1<");
     }
 
     @Test
