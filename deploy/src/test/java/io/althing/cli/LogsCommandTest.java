@@ -10,6 +10,7 @@ import io.althing.local.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -92,6 +93,14 @@ class LogsCommandTest extends AlthingSetUp {
     }
 
     @Test
+    void the_cause_of_a_failed_start_is_as_recent_as_its_last_line() throws IOException {
+        append("us-east/node", line(1, "INFO", "first")
+                + "Unrecognized VM option 'X'\nError: Could not create the Java Virtual Machine.\n");
+
+        assertThat(logs("--since=1h")).hasSize(2).first().asString().contains("Unrecognized VM option");
+    }
+
+    @Test
     void lines_before_the_first_time_of_a_file_get_that_time() throws IOException {
         append("us-east/node", "Picked up JAVA_TOOL_OPTIONS\nalthing: port in use\n" + line(2, "INFO", "started"));
         append("eu-west/node", line(1, "INFO", "before") + line(3, "INFO", "after"));
@@ -124,11 +133,13 @@ class LogsCommandTest extends AlthingSetUp {
             await("after the restart");
             Files.writeString(log, line(4, "INFO", "emptied"));
             await("emptied");
+            Files.writeString(log, line(5, "ERROR", "longer than before"), StandardOpenOption.WRITE);
+            await("longer than before");
         } finally {
             follower.interrupt();
             follower.join();
         }
-        assertThat(out.toString()).hasLineCount(5).contains("02.000Z INFO  Part               into the renamed file");
+        assertThat(out.toString()).hasLineCount(6).contains("02.000Z INFO  Part               into the renamed file");
     }
 
     private void await(String words) throws InterruptedException {

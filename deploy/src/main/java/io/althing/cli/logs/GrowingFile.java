@@ -11,18 +11,22 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The lines of a file that may not exist yet, and may grow, be emptied or be replaced while it is read. One thread. */
 final class GrowingFile implements Closeable {
+    private static final int COMPARED = 256;
+
     private final Path path;
     private final boolean followed;
     private final ByteBuffer buffer = ByteBuffer.allocate(1 << 16).limit(0);
     private final ByteArrayOutputStream begun = new ByteArrayOutputStream();
     private @Nullable FileChannel channel;
     private @Nullable Object identity;
+    private byte[] lastRead = new byte[0];
     private Instant changed = Instant.EPOCH;
 
     /** @param followed whether a last line without its end is held back for the rest */
@@ -58,12 +62,14 @@ final class GrowingFile implements Closeable {
     }
 
     private boolean fill() throws IOException {
-        if (read()) {
+        if (channel != null && rewritten(channel)) {
+            channel.position(0);
+        } else if (read()) {
             return true;
-        }
-        if (!beginsAnew()) {
+        } else if (!beginsAnew()) {
             return false;
         }
+        lastRead = new byte[0];
         if (begun.size() == 0) {
             return read();
         }
@@ -75,7 +81,17 @@ final class GrowingFile implements Closeable {
         buffer.clear();
         boolean more = channel != null && channel.read(buffer) > 0;
         buffer.flip();
+        if (more) {
+            lastRead = Arrays.copyOfRange(buffer.array(), Math.max(0, buffer.limit() - COMPARED), buffer.limit());
+        }
         return more;
+    }
+
+    /** A file that was emptied may be as long as before by the next read. */
+    private boolean rewritten(FileChannel open) throws IOException {
+        ByteBuffer now = ByteBuffer.allocate(lastRead.length);
+        return open.read(now, open.position() - lastRead.length) < lastRead.length
+                || !Arrays.equals(now.array(), lastRead);
     }
 
     /** A process writes to a file that was renamed until it restarts, so the new file counts only once it has bytes. */
@@ -84,7 +100,7 @@ final class GrowingFile implements Closeable {
             BasicFileAttributes now = Files.readAttributes(path, BasicFileAttributes.class);
             changed = now.lastModifiedTime().toInstant();
             boolean other = channel == null || !Objects.equals(identity, now.fileKey());
-            if (other ? now.size() == 0 : now.size() >= Objects.requireNonNull(channel).position()) {
+            if (!other || now.size() == 0) {
                 return false;
             }
             FileChannel opened = FileChannel.open(path);
