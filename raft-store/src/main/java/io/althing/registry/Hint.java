@@ -8,9 +8,9 @@ public interface Hint {
     /** @param json the row as it is stored */
     boolean mayMatch(String key, String json);
 
-    /** A text as searches compare it: in lower case, with one form of the Turkish i and of the Greek sigma. */
+    /** A text as searches compare it: in lower case, with one form of the Turkish i, the Greek sigma and the German sharp s. */
     static String folded(String text) {
-        return text.replace('İ', 'i').toLowerCase(Locale.ROOT).replace('ı', 'i').replace('ς', 'σ');
+        return text.replace('İ', 'i').toLowerCase(Locale.ROOT).replace('ı', 'i').replace('ς', 'σ').replace("ß", "ss");
     }
 
     /** For rows in whose texts each word of this text occurs, in any case. Only ASCII letters and digits count, which JSON writes as they are. */
