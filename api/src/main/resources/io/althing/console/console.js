@@ -15,10 +15,15 @@ let showing = false;
 let tag = '';
 let asked = 0;
 let answered = Date.now();
+// a link stays active after it was dragged
+let dragged = false;
+addEventListener('dragstart', () => { dragged = true; });
+addEventListener('pointerdown', () => { dragged = false; });
 
 // A button that is replaced while it is held down gets no click, and a form would lose its files.
 function still() {
-  return slow || document.hidden || dialog.open || content.querySelector('form.form, button:active, a:active') || content.dataset.still;
+  const held = !dragged && content.querySelector('button:active, a:active');
+  return slow || document.hidden || dialog.open || content.querySelector('form.form') || held || content.dataset.still;
 }
 
 // The same for a link, a field or a button in every version of the page, and another for a button that does something else.
@@ -190,12 +195,12 @@ function newKey() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
-// A reason overrides a quarantine, also one that began after the page was made.
+// A reason overrides a quarantine, also one that began after the page was made. These checks need a quorum: a node that is cut off would miss the news.
 async function unseenQuarantine(button, body) {
   const {model, version, reason} = JSON.parse(body);
   if (button.dataset.post !== '/v1/rollouts' || !reason.trim()) return undefined;
   const shown = dialog.querySelector('#ask-what').textContent;
-  const now = await fetch(`/v1/models/${model}/versions/${version}?consistency=local`, {
+  const now = await fetch(`/v1/models/${model}/versions/${version}`, {
     headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(PATIENCE),
   }).then(answer => answer.ok ? answer.json() : answer.status === 401 && {}).catch(() => undefined);
   const doubt = `This node does not say whether ${version} is quarantined by now; your reason would override that.`;
@@ -207,7 +212,7 @@ async function unseenQuarantine(button, body) {
 async function unseenReplacement({dataset: {created}}, body) {
   if (!created) return undefined;
   const {model, version} = JSON.parse(body);
-  const now = await read(`/v1/models/${model}/versions/${version}?consistency=local`);
+  const now = await read(`/v1/models/${model}/versions/${version}`);
   const news = `By now ${version} is the name of another version than this page showed.`;
   return now?.createdAt && Date.parse(now.createdAt) !== Number(created) && !dialog.querySelector('#ask-what').textContent.includes(news) ? news : undefined;
 }
@@ -216,7 +221,7 @@ async function unseenReplacement({dataset: {created}}, body) {
 async function unseenStop(button, body) {
   if (button.dataset.post !== '/v1/rollouts') return undefined;
   const {model, version, regions} = JSON.parse(body);
-  const serving = await read(`/v1/models/${model}/serving?consistency=local`);
+  const serving = await read(`/v1/models/${model}/serving`);
   if (serving?.status === 401) return undefined;
   const stopped = serving?.items?.filter(target => !target.stable).map(target => target.region)
     .filter(region => regions.includes(region) && !button.dataset.unserved?.split(' ').includes(region));
@@ -264,7 +269,7 @@ async function unseenRegions({dataset: {post, body, required, seen}}) {
 // The version may have failed again since the page was made.
 async function unseenFailure({dataset: {post}}) {
   if (!post.endsWith('/lift-quarantine')) return undefined;
-  const now = await read(post.replace(/\/[^/]+$/, '?consistency=local'));
+  const now = await read(post.replace(/\/[^/]+$/, ''));
   const doubt = 'This node does not say whether the version has failed again meanwhile.';
   if (!now?.version && ![401, 404].includes(now?.status)) return dialog.querySelector('#ask-what').textContent.includes(doubt) ? undefined : doubt;
   const words = text => text.replace(/\s+/g, ' ');
@@ -385,7 +390,8 @@ function takenBack(post, said, wanted) {
   }
   if (act === 'abort') {
     // the rollout's page names neither agents nor regions outside the rollout that have yet to leave its version
-    return {result: 'The rollout is aborted.', asked: mayStillServe(said.model, version, target => scope.includes(target.region) || leaves(target))};
+    const asked = begunIn(said.id).then((begun = scope) => mayStillServe(said.model, version, target => begun.includes(target.region) || leaves(target)));
+    return {result: 'The rollout is aborted.', asked};
   }
   if (act !== 'rollback') return undefined;
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
@@ -394,6 +400,11 @@ function takenBack(post, said, wanted) {
     result: `${version} is rolled back in ${regions.join(', ')}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
     kept, stays: chosen || kept || segments, asked: mayStillServe(model, version, concerned, segments),
   };
+}
+
+// The regions that took a step of the rollout; undefined if the node does not say at once.
+async function begunIn(rollout) {
+  return (await read(`/v1/rollouts/${rollout}`, AbortSignal.timeout(1000)))?.parts?.filter(part => part.step >= 0).map(part => part.region);
 }
 
 // The page stands still behind the dialog, so the dialog names a version that the node chose, and regions that may still serve it.

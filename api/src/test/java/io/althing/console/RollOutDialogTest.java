@@ -119,7 +119,8 @@ class RollOutDialogTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Promise.reject(new Error('timed out'))",
-            "Promise.resolve(Response.json({}, {status: 503}))"})
+            "Promise.resolve(Response.json({}, {status: 503}))",
+            "Promise.resolve(Response.json({}, {status: to.includes('consistency=local') ? 200 : 503}))"})
     void without_word_of_a_quarantine_the_dialog_asks_once_more(String answer) throws Exception {
         lookUpGets(answer);
         browser.value(CONFIRM);

@@ -80,9 +80,17 @@ final class RollbackNews {
     /** Like {@link #printLate} after an abort, also for regions outside the rollout that have yet to leave its version. */
     void printLateToAbort(JsonNode rollout, PrintWriter out) throws InterruptedException {
         JsonNode version = rollout.path("version");
-        printLate(model + " " + version.asText(), among(rollout.path("scope")).or(target -> leaves(target, version)),
+        printLate(model + " " + version.asText(), begun(rollout).or(target -> leaves(target, version)),
                 out);
         printAliases(version, out);
+    }
+
+    /** The regions that took a step of the rollout; all of its regions if that cannot be read. */
+    private Predicate<JsonNode> begun(JsonNode rollout) {
+        List<JsonNode> idle = read("/v1/rollouts/" + Views.text(rollout, "id")).filter(ApiResponse::ok).stream()
+                .flatMap(answer -> answer.json().path("parts").valueStream())
+                .filter(part -> part.path("step").asInt() < 0).map(part -> part.path("region")).toList();
+        return among(rollout.path("scope")).and(target -> !idle.contains(target.path("region")));
     }
 
     /** Gateways follow no alias, but a program that loads by one goes on getting the version. */
