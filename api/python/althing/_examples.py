@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import sys
 import warnings
 from collections.abc import Mapping
 from typing import Any
@@ -15,6 +16,7 @@ from ._records import Json
 
 _EXAMPLES = "reference-answers.json"
 _LARGEST_EXAMPLES = 16 << 20
+_LARGEST = {"FP16": 65504.0, "FP32": 3.4028235e38}
 _NOT_FINITE = ("NaN", "Infinity", "-Infinity")
 
 
@@ -30,8 +32,11 @@ def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File
     if len({count for _, count in counts}) > 1:
         raise InvalidInput(f"the examples have different numbers of rows, {counts}; give one row for each example")
     for each in schema["inputs"]:
-        if each.get("datatype") not in ("BOOL", "BYTES"):
-            sides["inputs"][each["name"]] = _values.numbers(sides["inputs"][each["name"]], "INT" in str(each.get("datatype")))
+        name, datatype = each["name"], str(each.get("datatype"))
+        if datatype == "BOOL":
+            sides["inputs"][name] = _values.booleans(sides["inputs"][name])
+        elif datatype != "BYTES":
+            sides["inputs"][name] = _values.numbers(sides["inputs"][name], "INT" in datatype)
     data = _values.encode(sides)
     if len(data) > _LARGEST_EXAMPLES:
         raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")
@@ -71,7 +76,9 @@ def _input_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
         held = range(count) if datatype.startswith("U") else range(-count // 2, count // 2)
         kind, wrong = f"whole number of {datatype}", [each for each in values if type(each) is not int or each not in held]
     else:
-        kind, wrong = "number", [each for each in values if isinstance(each, str) and each not in _NOT_FINITE]
+        largest = _LARGEST.get(datatype, sys.float_info.max)
+        given = [each for each in values if each not in (None, "NaN")]
+        kind, wrong = f"number of {datatype}", [each for each in given if isinstance(each, str) or abs(each) > largest]
     return f"holds {wrong[0]!r}, which is no {kind}; convert it, or fill in a missing cell" if wrong else None
 
 

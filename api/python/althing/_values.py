@@ -36,6 +36,14 @@ def numbers(rows: Any, whole: bool) -> Any:
     return int(rows) if isinstance(rows, bool) or (whole and isinstance(rows, float) and rows.is_integer()) else rows
 
 
+def booleans(rows: Any) -> Any:
+    """With 0.0 and 1.0 as booleans."""
+    rows = plain(rows)
+    if isinstance(rows, (list, tuple)):
+        return [booleans(each) for each in rows]
+    return bool(rows) if isinstance(rows, float) and rows in (0, 1) else rows
+
+
 def encode(value: Any) -> bytes:
     """NaN stays NaN, which examples may hold."""
     return json.dumps(value, default=_converted, separators=(",", ":")).encode()

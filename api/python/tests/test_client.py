@@ -336,6 +336,11 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.InvalidInput, "1 of 2 examples hold NaN"):
             self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": ROWS, "outputs": [0, float("nan")]})
 
+    def test_an_input_that_no_region_can_read_is_refused_before_the_name_is_used(self):
+        for cell in (float("inf"), "-Infinity", 1e300):
+            with self.assertRaisesRegex(althing.InvalidInput, "no number of FP32"):
+                self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": [[cell, *ROWS[0][1:]]], "outputs": [0]})
+
     def test_an_empty_target_is_not_the_default_cluster(self):
         self.assertRaises(althing.InvalidInput, althing.Client, "")
 
