@@ -56,7 +56,11 @@ def exchange(
         except (ConnectionError, ssl.SSLError):
             pass  # a server that refuses a body may say why before it has read all
         response = connection.getresponse()
-        return Answer(response.status, _object(response.read()))
+        answer = Answer(response.status, _object(response.read()))
+        # without a length, a connection that breaks looks like the body's end
+        if response.status < 300 and response.getheader("Althing-Region") and not answer.json:
+            raise Unanswered("the answer is cut short")
+        return answer
     except (OSError, http.client.HTTPException) as error:
         raise Unanswered(_why(error)) from None
     finally:

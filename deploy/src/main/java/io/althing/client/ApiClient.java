@@ -320,8 +320,8 @@ public final class ApiClient {
                     : Http.send(http, request.timeout(call.deadline()).method(call.method(), call.publisher()).build(),
                             BodyHandlers.ofByteArray());
             NoApiException.check(answer);
-            return new ApiResponse(place.region(), answer.statusCode(), answer.headers(), answer.body(),
-                    call.changes());
+            return new ApiResponse(place.region(), answer.statusCode(), answer.headers(), answer.body(), call.changes())
+                    .whole();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);

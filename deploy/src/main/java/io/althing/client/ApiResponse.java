@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param toChange whether the request asked for a change
  */
 public record ApiResponse(String region, int status, HttpHeaders headers, byte[] body, boolean toChange) {
+    private static final int NO_CONTENT = 204;
     private static final int FIRST_ERROR = 400;
     private static final int TOO_LONG = 413;
     private static final int FAILED = 500;
@@ -43,6 +44,16 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         } catch (IOException e) {
             throw new UserError(ExitCode.REFUSED, region + ": " + e.getMessage(), e);
         }
+    }
+
+    /** This answer, unless it confirms a change and is cut short: without a length, a connection that breaks looks like the body's end. */
+    ApiResponse whole() throws IOException {
+        if (toChange && ok() && status != NO_CONTENT && headers.firstValue("Content-Length").isEmpty()
+                && headers.firstValue("Content-Type").filter(type -> type.contains("json")).isPresent()
+                && document().isEmpty()) {
+            throw new IOException("the answer is cut short");
+        }
+        return this;
     }
 
     /** How long the region had not heard from a leader when it answered from its own state; else zero. */
