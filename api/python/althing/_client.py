@@ -15,10 +15,11 @@ from urllib.parse import quote
 from . import _examples, _files, _labels, _values, _watch
 from ._api import Api, Key
 from ._cluster import Cluster
-from ._errors import AlreadyExists, AlthingError, InvalidInput, Refused, TimedOut, Unavailable
+from ._errors import AlreadyExists, AlthingError, InvalidInput, Refused, RolloutFailed, TimedOut, Unavailable
 from ._records import Json, Rollback, Rollout, Version, rollout_of, version_of
 
 _POLL_SECONDS = 0.5
+_CONFIRMATION_SECONDS = 300
 _OUTAGE_SECONDS = 120
 
 
@@ -183,13 +184,20 @@ class Client:
         """
         start = answered = time.monotonic()
         told: list[str] = []
+        confirm_by = math.inf
         while True:
             try:
                 rollout = self.rollout(rollout)
                 told = _tell(progress, str(rollout).split("\n"), told)
-                if _watch.has_succeeded(self._api, rollout, until_monitored):
+                behind: list[str] = []
+                if _watch.has_succeeded(self._api, rollout, until_monitored, behind.append):
                     return rollout
                 answered = time.monotonic()
+                if behind and confirm_by == math.inf:
+                    confirm_by = answered + _CONFIRMATION_SECONDS
+                    _tell(progress, [f"waiting up to {_CONFIRMATION_SECONDS} s for the confirmation of {behind[0]}"], [])
+                if behind and answered >= confirm_by:
+                    raise RolloutFailed(f"the rollout succeeded, but its version is not confirmed by {behind[0]}; see `althing region list`", rollout)
             except Unavailable:
                 if self._api.region is None or time.monotonic() - answered >= _OUTAGE_SECONDS:
                     raise

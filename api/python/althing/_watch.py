@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Callable
+
 from ._api import Api
 from ._errors import RolloutFailed
 from ._records import Json, Rollout
@@ -11,8 +13,8 @@ _DOUBTS = ("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
 _ALL_USERS = 10_000
 
 
-def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool) -> bool:
-    """False while it goes on; raises `RolloutFailed` if it has ended otherwise."""
+def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Callable[[str], object]) -> bool:
+    """False while it goes on; raises `RolloutFailed` if it has ended otherwise. `behind` is told who has yet to confirm a success."""
     parts = rollout.raw["parts"]
     arrived = rollout.state in ("succeeded", "monitoring")
     if rollout.state in _FAILED or (arrived and any(part["phase"] == "rolled-back" for part in parts)):
@@ -29,6 +31,8 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool) -> bool:
                 f"{region} is absent and has not confirmed its latest target; `althing region list` shows what it may serve",
                 rollout,
             )
+    if unconfirmed and rollout.state == "succeeded":
+        behind(", ".join(unconfirmed))
     if unconfirmed or (until_monitored and rollout.state == "monitoring"):
         return False
     others = [region for region in rollout.regions if not _serves(targets.get(region, {}), rollout)]

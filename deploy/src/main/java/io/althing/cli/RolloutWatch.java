@@ -33,6 +33,8 @@ final class RolloutWatch {
     private static final int EMPTY_STREAMS_AT_ONCE = 3;
     /** In units of the time between two reads: two minutes, enough for a restart. */
     private static final int OUTAGE = 12;
+    /** In the same units: five minutes. The cluster gives up no region for a rollout that has ended. */
+    private static final int CONFIRMATION = 30;
     private static final int TRIES_BETWEEN_READS = 10;
 
     private final ClusterOptions cluster;
@@ -50,6 +52,8 @@ final class RolloutWatch {
     private String shownState = "";
     /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
     private OptionalLong lostAt = OptionalLong.empty();
+    /** The {@link System#nanoTime} until which regions may confirm a rollout that has succeeded. */
+    private OptionalLong confirmBy = OptionalLong.empty();
     /** The region to ask first, once another one was found cut off. */
     private volatile String answering = "";
 
@@ -111,11 +115,13 @@ final class RolloutWatch {
                         .filter(region -> !Views.text(now.json().path("waits").path(region), "rule")
                                 .equals("open-rollback-vote"))
                         .forEach(region -> requirePresent(client, region));
+                Optional<CompletableFuture<Void>> limit = timeToConfirm(behind).map(left -> closeAfter(events, left));
                 Thread guard = Thread.ofVirtual().start(() -> closeIfCutOff(client.first(events.region()), events));
                 try {
                     follow(events, !unconfirmed.isEmpty());
                 } finally {
                     guard.interrupt();
+                    limit.ifPresent(timer -> timer.cancel(false));
                     lastSeen = lastSeen.or(events::lastId);
                 }
             } catch (IOException e) {
@@ -124,6 +130,30 @@ final class RolloutWatch {
                 outlast(e);
             }
         }
+    }
+
+    /** How long these regions still have; empty if there are none. */
+    private Optional<Duration> timeToConfirm(List<String> behind) {
+        if (behind.isEmpty()) {
+            return Optional.empty();
+        }
+        Duration patience = betweenReads.multipliedBy(CONFIRMATION);
+        String regions = String.join(", ", behind);
+        if (confirmBy.isEmpty()) {
+            cluster.progress("waiting up to " + patience.toSeconds() + " s for the confirmation of " + regions);
+            confirmBy = OptionalLong.of(System.nanoTime() + patience.toNanos());
+        }
+        Duration left = Duration.ofNanos(confirmBy.getAsLong() - System.nanoTime());
+        if (!left.isPositive()) {
+            throw new UserError(ExitCode.REFUSED, "this rollout succeeded, but its version is not confirmed by "
+                    + regions + "; `althing region list` shows what may be served there");
+        }
+        return Optional.of(left);
+    }
+
+    private static CompletableFuture<Void> closeAfter(EventStream events, Duration time) {
+        return CompletableFuture.runAsync(events::close,
+                CompletableFuture.delayedExecutor(time.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread));
     }
 
     private void showWhole(ApiResponse now, RolloutShares served) {
@@ -245,8 +275,7 @@ final class RolloutWatch {
 
     /** Prints the events that have led to the state. The outcome is known, so a stream that fails or hangs is given up. */
     private void catchUp(EventStream events, String state) {
-        var limit = CompletableFuture.runAsync(events::close, CompletableFuture
-                .delayedExecutor(betweenReads.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread));
+        var limit = closeAfter(events, betweenReads);
         try {
             boolean open = true;
             while (open && !shownState.equals(state)) {

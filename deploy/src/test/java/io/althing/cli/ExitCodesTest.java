@@ -122,15 +122,18 @@ class ExitCodesTest {
     }
 
     @Test
+    @Timeout(30)
     void a_version_is_not_back_while_a_region_still_reports_the_canary_that_was_rolled_back() {
-        us.answer("GET /v1/events?tags=false", 200, "").answer("GET /v1/rollouts/" + ID, 200, """
+        us.answer("GET /v1/events?tags=false", FakeRegion.SILENT_STREAM, "").answer("GET /v1/rollouts/" + ID, 200, """
                 {"rollout": {"model": "m", "version": "v1", "state": "succeeded"},
                  "parts": [{"region": "us-east", "phase": "promoted"}]}""")
                 .answer("GET /v1/models/m/serving", 200, """
                         {"items": [{"region": "us-east", "stable": "v1", "confirmed": false,
                                     "actual": {"stable": "v1", "canary": "v2", "weightBasisPoints": 10000}}]}""")
-                .answer("GET /v1/regions/us-east", 200, "{\"absent\": true}");
-        assertThat(run("rollout", "watch", ID)).isEqualTo(ExitCode.REFUSED);
+                .answer("GET /v1/regions/us-east", 200, "{}");
+        assertThat(new CommandLine(new QuickWatch()).setOut(out).setErr(out).execute("--target",
+                dir.resolve("endpoints.json").toString())).isEqualTo(ExitCode.REFUSED);
+        assertThat(told.toString()).contains("for the confirmation of us-east", "is not confirmed by us-east");
     }
 
     @Test
