@@ -81,7 +81,10 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more)
         fields.properties().forEach(field -> json.putIfAbsent(field.getKey(), field.getValue()));
         int trace = (int) more.stream().takeWhile(line -> !OF_TRACE.matcher(line).lookingAt()).count();
         more.subList(0, trace).forEach(line -> json.put("message", json.path("message").asText() + "\n" + line));
-        return trace == more.size() ? json : json.put("error", String.join("\n", more.subList(trace, more.size())));
+        return trace == more.size()
+                ? json
+                : json.put("error", (fields.has("error") ? fields.path("error").asText() + "\n" : "")
+                        + String.join("\n", more.subList(trace, more.size())));
     }
 
     private String levelName() {

@@ -37,7 +37,7 @@ public final class TimeOption {
         try {
             return text.length() == "2026-01-31".length()
                     ? LocalDate.parse(text).atStartOfDay().toInstant(ZoneOffset.UTC)
-                    : Instant.parse(text);
+                    : Instant.parse(text.replaceFirst("(T\\d\\d:\\d\\d)(?=[-+Z])", "$1:00"));
         } catch (DateTimeParseException e) {
             throw UserError
                     .usage(option + " " + text + " is no time: write 2026-01-31 or 2026-01-31T12:00:00Z, in UTC");
