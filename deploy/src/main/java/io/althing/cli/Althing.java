@@ -163,6 +163,11 @@ public final class Althing {
                 throw new ParameterException(line,
                         option.longestName() + " has an empty name; give names, or leave the option out");
             }
+            if (!option.splitRegex().isEmpty()
+                    && option.originalStringValues().stream().anyMatch(given -> given.endsWith(","))) {
+                line.getErr().println("warning: " + option.longestName() + " ends with a comma; is a name missing?");
+                line.getErr().flush();
+            }
         }
     }
 

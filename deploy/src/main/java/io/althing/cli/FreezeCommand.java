@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -93,8 +92,7 @@ final class FreezeCommand implements Callable<Integer> {
     /** An empty list, as from variables that are not set, would mean all. */
     static List<String> names(CommandSpec spec, String option, List<?> given) {
         List<String> names = given.stream().map(name -> name.toString().strip()).toList();
-        if (spec.findOption(option).originalStringValues().stream().flatMap(typed -> Stream.of(typed.split(",", -1)))
-                .anyMatch(String::isBlank)) {
+        if (spec.commandLine().getParseResult().hasMatchedOption(option) && (names.isEmpty() || names.contains(""))) {
             throw UserError.usage(option + " has an empty name; give names, or leave the option out to mean all");
         }
         return names;
