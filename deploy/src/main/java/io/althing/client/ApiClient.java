@@ -210,7 +210,7 @@ public final class ApiClient {
                 ApiResponse answer = exchange(place, call);
                 boolean unknown = unanswered.isPresent()
                         || refused.filter(earlier -> earlier.problem().outcomeUnknown()).isPresent();
-                boolean busy = answer.status() == TOO_MANY && !call.changes();
+                boolean busy = (answer.status() == TOO_MANY || answer.status() == 500) && !call.changes();
                 if (!call.repeatable()
                         || !(busy || othersMayDoBetter(answer) || (unknown && UNHEARD.contains(answer.status())))) {
                     order = inFront(place, places);
