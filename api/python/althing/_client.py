@@ -297,7 +297,7 @@ def _lineage(lineage: Mapping[str, Any]) -> Json:
 
 def _tell(progress: Callable[[str], object] | None, lines: list[str], told: list[str]) -> list[str]:
     """Returns what to pass as `told` the next time. A wait that only counts down is no news."""
-    gists = [re.sub(r"\(.*", lambda why: re.sub(r"(\d{4}-\S+Z|\d+ approval)|\d+", r"\1", why.group()), line) for line in lines]
+    gists = [re.sub(r"\(.*", lambda why: re.sub(r"(\d{4}-\S+Z|\d+ approval|[a-z][a-z-]*\d\w*)|\d+", r"\1", why.group()), line) for line in lines]
     for line, gist in zip(lines, gists):
         if progress and gist not in told:
             progress(line)
