@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 public record Search(String path, Map<String, String> wanted, Optional<String> from) {
     private static final Pattern ITEM = Pattern.compile("(?:\\\\.?|[^,\\\\])++");
 
-    private static final Pattern COMMA_IN_NUMBER = Pattern.compile("[<>=] *-?\\d+,\\d+ *(,|$)");
+    private static final Pattern COMMA_IN_VALUE = Pattern.compile("[<>=] *-?\\d+,\\d+ *(,|$)|= *[(\\[][^,)\\]\\\\]*,");
 
     public Search {
         wanted = Map.copyOf(wanted);
@@ -59,7 +59,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
 
     /** Commas separate the values; a backslash before a comma or a backslash takes that as it is. */
     <T> List<T> several(String field, Function<String, T> parser) {
-        if (COMMA_IN_NUMBER.matcher(text(field)).find()) {
+        if (COMMA_IN_VALUE.matcher(text(field)).find()) {
             throw Problems.invalidField(field,
                     "a comma separates conditions; write numbers like 0.9 or 1000, and a comma within a value as \\,")
                     .asException();
