@@ -9,6 +9,7 @@ import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.Regions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,11 +56,14 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 target.canary().map(CanaryShare::version).stream())).distinct().toList();
         var preview = new Preview(state, layout.actor());
         Map<Optional<VersionId>, String> effects = new HashMap<>();
-        served.forEach(
-                version -> effects.put(Optional.of(version), preview.rollback(model, Optional.of(version), present)
-                        + preview.wayBack(model, served, version, present)));
+        Stream.concat(served.stream(), targets.stream().flatMap(target -> Regions.lingering(state, target).stream()))
+                .distinct()
+                .forEach(version -> effects.put(Optional.of(version),
+                        preview.rollback(model, Optional.of(version), present)
+                                + preview.wayBack(model, served, version, present)));
         effects.put(Optional.empty(), served.isEmpty() && !preview.takesBack(model, present)
-                ? " As of now, no region is to serve this model. To name a version, press \"Quarantine\" beside it."
+                ? " As of now, no region is to serve this model."
+                        + (targets.isEmpty() ? "" : " To name a version, press \"Quarantine\" beside it.")
                 : preview.rollback(model, Optional.empty(), present));
         List<VersionId> bases = targets.stream().flatMap(target -> target.stable().stream())
                 .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version))
@@ -130,7 +134,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     public String liftWords(VersionId version) {
         return version + " may be rolled out again" + main
                 .map(model -> ", unless " + model + " has its files in quarantine: lift that there, too.").orElse(".")
-                + " Rollbacks may return to it, but not in regions where it was rolled back or stopped: those need a new rollout of it first.";
+                + " Rollbacks may then return to it where a newer version had replaced it. Regions that took it from their users, or stopped it, need a new rollout of it first.";
     }
 
     /** What a person is told who is about to stop serving the model. */

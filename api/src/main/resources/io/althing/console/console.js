@@ -202,7 +202,7 @@ async function unseenQuarantine(button, body) {
   const shown = dialog.querySelector('#ask-what').textContent;
   const now = await fetch(`/v1/models/${model}/versions/${version}`, {
     headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(PATIENCE),
-  }).then(answer => answer.ok ? answer.json() : answer.status === 401 && {}).catch(() => undefined);
+  }).then(answer => answer.ok ? answer.json() : [401, 404].includes(answer.status) && {}).catch(() => undefined);
   const doubt = `This node does not say whether ${version} is quarantined by now; your reason would override that.`;
   if (!now) return shown.includes(doubt) ? undefined : doubt;
   return now.quarantine && !shown.includes(now.quarantine) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
@@ -252,7 +252,7 @@ async function unseenLoss(button) {
   if (!button.dataset.post.endsWith('/abort')) return undefined;
   const now = (await buttonNow('[data-post$="/abort"]', 2000))?.what ?? '';
   const shown = dialog.querySelector('#ask-what').textContent;
-  return now.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\(quarantined:|will not escalate/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
+  return now.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:|will not escalate/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
 }
 
 // Pauses run out and windows open without a new revision of the rollout, and a person's word then holds for other regions.

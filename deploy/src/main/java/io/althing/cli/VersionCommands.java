@@ -311,7 +311,7 @@ final class VersionCommands {
         }
     }
 
-    @Command(name = "lift-quarantine", description = "Let a version that failed be rolled out again. Rollbacks may return to it, except where it was rolled back or stopped.")
+    @Command(name = "lift-quarantine", description = "Let a version that failed be rolled out again. Rollbacks may return to it where a newer version had replaced it.")
     int liftQuarantine(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Option(names = "--reason", required = true, description = "why; kept in the audit log") String reason) {
