@@ -110,6 +110,7 @@ public final class Processes implements AutoCloseable {
     /** Starts a command with more in its environment. */
     public Running start(String name, Path log, List<String> command, Map<String, String> environment)
             throws IOException {
+        endLastLine(log);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
         JvmFlags.VARIABLES.forEach(variable -> builder.environment().computeIfPresent(variable,
@@ -120,6 +121,18 @@ public final class Processes implements AutoCloseable {
         var running = new Running(name, log, process);
         started.add(running);
         return running;
+    }
+
+    /** A kill or a full disk may have cut it, and the next entry would become a part of it. */
+    private static void endLastLine(Path log) throws IOException {
+        if (Files.isRegularFile(log) && Files.size(log) > 0) {
+            try (var file = new RandomAccessFile(log.toFile(), "rw")) {
+                file.seek(file.length() - 1);
+                if (file.read() != '\n') {
+                    file.write('\n');
+                }
+            }
+        }
     }
 
     /** The command that runs a main class on this JVM's own class path. */

@@ -3,6 +3,7 @@ package io.althing.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.local.Processes.Running;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -48,5 +49,15 @@ class ProcessesTest {
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);
         }
+    }
+
+    @Test
+    void a_process_begins_a_new_line_in_a_log_that_was_cut(@TempDir Path folder) throws Exception {
+        Path log = Files.writeString(folder.resolve("node.log"), "cu");
+        try (var processes = new Processes()) {
+            processes.start("first", log, List.of("echo", "one")).process().waitFor();
+            processes.start("second", log, List.of("echo", "two")).process().waitFor();
+        }
+        assertThat(Files.readAllLines(log)).containsExactly("cu", "one", "two");
     }
 }
