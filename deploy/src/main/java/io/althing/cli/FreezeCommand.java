@@ -68,16 +68,8 @@ final class FreezeCommand implements Callable<Integer> {
             throw UserError.usage("say until when and why, as in `althing freeze --until monday --reason weekend`;"
                     + " --list shows the freezes");
         }
-        String zone = System.getenv().getOrDefault("TZ", "");
-        // Java takes today's offset for a path or a rule
-        if (zone.matches(".*([,/]|[0-9][A-Za-z]).*") && ZoneId.systemDefault().getId().startsWith("GMT")) {
-            spec.commandLine().getErr().println(
-                    "warning: the summer time rules in TZ are not read, so times have today's offset; name the zone, as in TZ=Europe/Berlin");
-        }
-        if (zone.matches("GMT[+-]0?[1-9].*")) {
-            spec.commandLine().getErr().println(
-                    "warning: Java reads the sign in TZ the other way than your shell; name the zone, as in TZ=Europe/Berlin");
-        }
+        FreezeEnd.doubt(System.getenv().getOrDefault("TZ", ""), ZoneId.systemDefault()).ifPresent(doubt -> spec
+                .commandLine().getErr().println("warning: " + doubt + "; name the zone, as in TZ=Europe/Berlin"));
         ObjectNode body = JsonNodes.object().put("reason", reason.get()).put("until",
                 FreezeEnd.read(until.get(), ZonedDateTime.now(ZoneId.systemDefault())).toString());
         names(spec, "--regions", regions).forEach(body.withArray("regions")::add);

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.ResolverStyle;
@@ -77,5 +78,22 @@ final class FreezeEnd {
     private static Optional<DayOfWeek> weekday(String name) {
         return Arrays.stream(DayOfWeek.values())
                 .filter(day -> name.length() >= 3 && day.name().toLowerCase(Locale.ROOT).startsWith(name)).findFirst();
+    }
+
+    /** Why the zone that Java has taken from the variable TZ may not be the one that was meant. */
+    static Optional<String> doubt(String variable, ZoneId taken) {
+        if (variable.matches("GMT[+-]0?[1-9].*")) {
+            return Optional.of("Java reads the sign in TZ the other way than your shell");
+        }
+        // for what it cannot read, Java takes GMT with today's offset
+        if (!taken.getId().startsWith("GMT")) {
+            return Optional.empty();
+        }
+        if (variable.matches(":?/.*|.*(,|[0-9][A-Za-z]).*")) {
+            return Optional.of("the summer time rules in TZ are not read, so times have today's offset");
+        }
+        return variable.matches(":?(GMT)?|.*[0-9].*")
+                ? Optional.empty()
+                : Optional.of("TZ=" + variable + " is no known zone, so times are in " + taken);
     }
 }

@@ -30,7 +30,7 @@ final class UnfreezeCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(paramLabel = "FREEZE", arity = "0..1", description = "its id; needed if there are several")
+    @Parameters(paramLabel = "FREEZE", arity = "0..1", description = "its id; without it the only one, whoever began it")
     private Optional<FreezeId> freeze = Optional.empty();
 
     @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only for these, as for an urgent fix; the other models stay frozen, but for segments that are frozen only with these")
@@ -43,7 +43,8 @@ final class UnfreezeCommand implements Callable<Integer> {
     public Integer call() {
         List<String> names = FreezeCommand.names(spec, "--models", models);
         ApiClient client = cluster.client("operator");
-        Optional<String> id = freeze.map(FreezeId::value).or(() -> only(client));
+        Optional<JsonNode> unnamed = freeze.isPresent() ? Optional.empty() : only(client);
+        Optional<String> id = freeze.map(FreezeId::value).or(() -> unnamed.map(found -> Views.text(found, "id")));
         if (id.isEmpty()) {
             return cluster.print(remaining(client), (json, out) -> out.println("no freezes"));
         }
@@ -52,6 +53,7 @@ final class UnfreezeCommand implements Callable<Integer> {
         names.forEach(body.withArray("models")::add);
         JsonNode left = client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
                 .withKey(UUID.randomUUID().toString())).json();
+        unnamed.ifPresent(found -> cluster.progress("the only one was " + FreezeCommand.line(found)));
         String lifted = "freeze " + id.get() + " is lifted"
                 + (names.isEmpty() ? "" : " for " + String.join(", ", names))
                 + (segments.isEmpty() ? "" : ", and with that for the segments " + String.join(", ", segments));
@@ -78,12 +80,12 @@ final class UnfreezeCommand implements Callable<Integer> {
         return client.need(ApiRequest.get(FreezeCommand.PATH + "?consistency=linearizable")).json();
     }
 
-    private static Optional<String> only(ApiClient client) {
+    private static Optional<JsonNode> only(ApiClient client) {
         List<JsonNode> all = remaining(client).path("items").valueStream().toList();
         if (all.size() > 1) {
             throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID`:\n"
                     + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
         }
-        return all.stream().findFirst().map(found -> Views.text(found, "id"));
+        return all.stream().findFirst();
     }
 }

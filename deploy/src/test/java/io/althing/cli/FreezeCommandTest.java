@@ -62,7 +62,7 @@ class FreezeCommandTest {
     @Test
     void segments_that_are_released_with_their_model_are_named() {
         region.answer("GET /v1/freezes?consistency=linearizable", 200,
-                list("{\"id\": \"" + ID + "\", \"models\": [\"iris\", \"iris.b\"]}"))
+                list(FREEZE.replace("}", ", \"models\": [\"iris\", \"iris.b\"]}")))
                 .answer("GET /v1/models/iris/segments", 200,
                         list("{\"servedBy\": \"iris.a\"}", "{\"servedBy\": \"iris.b\"}"))
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list(FREEZE));
@@ -74,5 +74,13 @@ class FreezeCommandTest {
     void an_unknown_model_has_the_detailed_code_of_what_is_not_found() {
         region.answer("POST /v1/freezes", 422, "{\"detail\": \"there is no model 'nope'\", \"field\": \"models\"}");
         assertThat(run("freeze", "--until=3d", "--reason=sale", "--models=nope", "--detailed-exit-codes")).isEqualTo(7);
+    }
+
+    @Test
+    void a_freeze_that_is_lifted_without_its_id_is_described() {
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list());
+        assertThat(run("unfreeze")).isZero();
+        assertThat(told.toString()).contains("all models in eu", "by olga: sale", "no freeze remains");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.client.UserError;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,5 +30,18 @@ class FreezeEndTest {
     void anything_else_is_refused_with_examples(String text) {
         assertThatThrownBy(() -> FreezeEnd.read(text, FRIDAY)).isInstanceOf(UserError.class)
                 .hasMessageContaining("write monday");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Berlin, GMT, no known zone", "Europe/Berln, GMT, no known zone", "CET-1CEST, GMT+01:00, summer time",
+            ":/etc/localtime, GMT+01:00, summer time", "GMT+2, GMT+02:00, sign"})
+    void a_zone_that_java_misreads_gets_a_warning(String variable, ZoneId taken, String warning) {
+        assertThat(FreezeEnd.doubt(variable, taken).orElseThrow()).contains(warning);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', GMT", "GMT, GMT", "UTC0, GMT", "JST-9, GMT+09:00", "Europe/Berlin, Europe/Berlin"})
+    void other_zones_get_none(String variable, ZoneId taken) {
+        assertThat(FreezeEnd.doubt(variable, taken)).isEmpty();
     }
 }
