@@ -8,6 +8,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.time.Duration;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Waits until a version that was just registered can be rolled out. */
 final class ReadyVersion {
@@ -20,7 +21,7 @@ final class ReadyVersion {
      *
      * @throws UserError if the time is up or the token is refused; never with the code that says that nothing was changed
      */
-    static JsonNode await(ApiClient client, JsonNode registered, Duration patience, Consumer<String> progress)
+    static JsonNode await(Supplier<ApiClient> client, JsonNode registered, Duration patience, Consumer<String> progress)
             throws InterruptedException {
         String model = Views.text(registered, "model");
         String name = model + " " + Views.text(registered, "version");
@@ -43,9 +44,11 @@ final class ReadyVersion {
             }
             Thread.sleep(PAUSE);
             try {
-                version = client.need(patience.minusNanos(System.nanoTime() - start).compareTo(read.deadline()) < 0
-                        ? read.briefly()
-                        : read).json();
+                version = client.get()
+                        .need(patience.minusNanos(System.nanoTime() - start).compareTo(read.deadline()) < 0
+                                ? read.briefly()
+                                : read)
+                        .json();
                 trouble = "";
             } catch (UserError e) {
                 if (e.exitCode() != ExitCode.UNREACHABLE

@@ -182,7 +182,8 @@ final class VersionCommands {
         ApiResponse registered = client.need(call);
         gather(holders, registered.region(), client, cluster::progress);
         return cluster.print(waits
-                ? ReadyVersion.await(client, registered.json(), Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),
+                ? ReadyVersion.await(cluster.following(client), registered.json(),
+                        Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),
                         cluster::progress)
                 : registered.json(), CatalogViews::version);
     }
