@@ -2,30 +2,22 @@ package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.Alias;
-import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Freeze;
 import io.althing.registry.Index;
-import io.althing.registry.Leftover;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
-import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
-import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
 import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.GovernedAlias;
-import io.althing.registry.rules.Leftovers;
-import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
@@ -112,7 +104,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         state.all(Table.TARGETS, "").stream()
                 .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
                 .filter(t -> state.get(Table.MODELS, t.model().value()).isPresent())
-                .forEach(target -> need(state, target, past).ifPresent(needs::add));
+                .forEach(target -> new TargetSummary(state, target, past).need().ifPresent(needs::add));
         state.all(Table.TARGETS, "").forEach(target -> Dependencies.unmet(state, target)
                 .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
         Index.Versions.QUARANTINED.models(state).flatMap(
@@ -178,39 +170,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 .filter(member -> member.region().equals(region.region())).isPresent()),
                 region.absent() ? "absent" : region.paused() ? "on hold" : "",
                 state.get(Table.AGENTS, region.region().value()).map(Overview::roles).orElse(""),
-                ServingTarget.in(state, region.region()).stream()
-                        .map(target -> serving(state, target, past)).toList());
-    }
-
-    private static Serving serving(RegistryState state, ServingTarget target, PastRollouts past) {
-        String stop = target.confirmed() || target.stable().isPresent() ? "" : "not confirmed yet; ";
-        String trouble = fault(state, target, past)
-                .map(fault -> stop + "cannot serve " + fault.version() + ": " + fault.why())
-                .orElse(target.confirmed() ? "" : "not confirmed yet");
-        return new Serving(target.model().value(), target.stable().map(VersionId::value).orElse("nothing"),
-                target.canary().map(canary -> canary.version() + " " + CanaryWords.share(state, target)).orElse(""),
-                target.canary().map(CanaryShare::live).orElse(0), trouble);
-    }
-
-    /** A region that is to serve nothing keeps the fault of its target before, which is over once it has confirmed a person's stop. */
-    private static Optional<ServingTarget.Fault> fault(RegistryState state, ServingTarget target, PastRollouts past) {
-        return target.fault().filter(fault -> target.stable().isPresent() || !target.confirmed()
-                || Regions.leftWithNothing(state, target) || emptiedBy(state, target, fault, past));
-    }
-
-    /** Whether the region serves nothing because the fault took it out of a rollout; only the reason tells that from a stop. */
-    private static boolean emptiedBy(RegistryState state, ServingTarget target, ServingTarget.Fault fault,
-            PastRollouts past) {
-        return lastPart(state, target, fault.version(), past)
-                .filter(p -> p.why().startsWith(target.region() + " cannot serve ")).isPresent();
-    }
-
-    /** The region's part in the last rollout that brought it the version. */
-    private static Optional<RegionRollout> lastPart(RegistryState state, ServingTarget target, VersionId version,
-            PastRollouts past) {
-        return past.of(state, target.model(), r -> r.version().equals(version))
-                .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())).stream())
-                .filter(p -> p.step() >= 0).max(Comparator.comparingLong(RegionRollout::revision));
+                ServingTarget.in(state, region.region()).stream().map(target -> new TargetSummary(state, target, past))
+                        .filter(summary -> !summary.ofFormerModel()).map(TargetSummary::serving).toList());
     }
 
     private static Optional<Need> need(Rollout rollout) {
@@ -280,105 +241,5 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 || parts.stream().anyMatch(part -> part.recovery() == RegionRollout.Recovery.WATCHING)
                 || state.get(Table.LATEST_ROLLOUTS, rollout.model().value())
                         .filter(latest -> latest.rollout().equals(rollout.id())).isPresent();
-    }
-
-    /** A region whose users get what they should not, or nothing, and that no rollout looks after. */
-    private static Optional<Need> need(RegistryState state, ServingTarget target, PastRollouts past) {
-        Optional<Rollout> latest = state.get(Table.LATEST_ROLLOUTS, target.model().value())
-                .flatMap(last -> state.get(Table.ROLLOUTS, last.rollout().value()));
-        List<VersionId> stopped = takenBack(state, target, latest, past);
-        boolean coming = latest
-                .filter(r -> !r.ended(state) && r.state() != Rollout.State.AWAITING_APPROVAL
-                        && target.stable().equals(Optional.of(r.version())))
-                .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
-                .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).isPresent();
-        Leftover leftover = Leftovers.of(state, target.model(), target.region());
-        boolean kept = leftover.kept().isPresent();
-        Optional<ServingTarget.Fault> skipped = leftover.skipped().filter(f -> !failed(state, target, f.version()));
-        String words = "";
-        if (fault(state, target, past).isPresent()) {
-            words = " cannot serve " + target.model() + " " + target.fault().get().version() + ": "
-                    + target.fault().get().why() + (stopped.isEmpty() ? "" : "; it may still serve " + stopped.get(0));
-        } else if (!stopped.isEmpty()) {
-            String what = target.model() + " " + stopped.get(0);
-            words = " has not confirmed yet that it "
-                    + (target.stable().isPresent() ? "rolled " + what + " back" : "stopped serving " + what);
-        } else if (Regions.leftWithNothing(state, target)) {
-            words = " serves nothing of " + target.model()
-                    + ": its version was rolled back, and it has served no other that never failed. Roll one out there";
-        } else if (!coming && target.stable().filter(v -> failed(state, target, v)).isPresent()) {
-            words = " serves " + target.model() + " " + target.stable().get()
-                    + ", which is quarantined: roll out another version, stop serving there, or lift the quarantine";
-        } else if (kept || (!coming && target.stable().filter(v -> kept(state, target, v, latest)).isPresent())) {
-            words = " serves " + target.model() + " " + target.stable().get()
-                    + ", which was rolled back or aborted there: roll out another version, or stop serving there";
-        } else if (skipped.isPresent()) {
-            VersionId meant = skipped.get().version();
-            words = " went back to " + target.model() + " " + CanaryWords.target(state, target)
-                    + ", because it could not serve " + meant
-                    + ": " + skipped.get().why() + ". Once that is mended: althing rollout start " + target.model()
-                    + " " + meant + " --regions " + target.region();
-        }
-        return words.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Need(target.region() + words, "/console/models/" + target.model()));
-    }
-
-    /** What the region may still serve and was taken back there, not merely replaced by a rollout, unless it leaves in steps. */
-    private static List<VersionId> takenBack(RegistryState state, ServingTarget target, Optional<Rollout> latest,
-            PastRollouts past) {
-        Optional<RegionRollout> part = latest.flatMap(
-                r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())));
-        Optional<VersionId> inSteps = latest.filter(r -> part.filter(p -> inSteps(state, r, p)).isPresent())
-                .map(Rollout::version);
-        boolean replaced = target.stable().filter(next -> part.filter(RegionRollout::serves).flatMap(p -> latest)
-                .filter(r -> r.version().equals(next)).isPresent()
-                || state.get(Table.SERVED, Table.key(target.model(), target.region(), next)).isEmpty()).isPresent();
-        return Regions.lingering(state, target).stream()
-                .filter(v -> !inSteps.equals(Optional.of(v)))
-                .filter(v -> !replaced || failed(state, target, v) || retired(state, target, v)
-                        || left(state, target, v, past))
-                .toList();
-    }
-
-    /** Whether the region left the last rollout that brought it the version, and has never confirmed that version for everybody. */
-    private static boolean left(RegistryState state, ServingTarget target, VersionId version, PastRollouts past) {
-        return state.get(Table.SERVED, Table.key(target.model(), target.region(), version)).isEmpty()
-                && lastPart(state, target, version, past)
-                        .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK).isPresent();
-    }
-
-    /**
-     * Whether the version leaves the region in steps, and their time is not over: they begin by the deadline of the vote. After the vote, agreed
-     * time may stand still while the rollout is paused.
-     */
-    private static boolean inSteps(RegistryState state, Rollout rollout, RegionRollout part) {
-        RegionPolicy policy = ModelPolicies.of(state, rollout, part);
-        long steps = policy.analysis().intervalMillis() * policy.rollback().minor().size();
-        long now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
-        return part.gradual() && !rollout.ended(state) && rollout.rollbackVote()
-                .flatMap(id -> state.get(Table.ROLLBACK_VOTES, id.value()))
-                .filter(vote -> vote.result() == RollbackVote.Result.OPEN || rollout.state() != Rollout.State.PAUSED)
-                .filter(vote -> now < vote.deadline() + steps).isPresent();
-    }
-
-    /** Whether the version was taken back in the region, or the rollout that brought it was aborted. */
-    private static boolean kept(RegistryState state, ServingTarget target, VersionId version,
-            Optional<Rollout> latest) {
-        return target.confirmed() && (retired(state, target, version)
-                || latest.filter(r -> r.state() == Rollout.State.ABORTED && r.version().equals(version))
-                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
-                        .filter(p -> p.step() >= 0 && !p.previous().equals(Optional.of(version))).isPresent());
-    }
-
-    private static boolean retired(RegistryState state, ServingTarget target, VersionId version) {
-        return state.get(Table.SERVED, Table.key(target.model(), target.region(), version)).filter(Served::retired)
-                .isPresent();
-    }
-
-    private static boolean failed(RegistryState state, ServingTarget target, VersionId version) {
-        return state.get(Table.VERSIONS, Table.key(target.model(), version))
-                .flatMap(row -> Segments.quarantine(state, row))
-                .isPresent();
     }
 }

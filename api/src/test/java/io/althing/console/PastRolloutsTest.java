@@ -2,8 +2,11 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +20,23 @@ class PastRolloutsTest {
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.rollout(Town.V3);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V3)));
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
-        assertThat(Overview.of(town.state(), Optional.empty(), layout, new PastRollouts()).needs())
+        assertThat(overview(town).needs())
                 .extracting(Overview.Need::link).containsOnlyOnce("/console/rollouts/" + first);
+    }
+
+    @Test
+    void a_new_model_with_a_former_name_is_in_no_region() {
+        Town town = Town.serving();
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "retired"));
+        town.confirmAll();
+        town.at(Town.NOON);
+        town.does(Town.ADMIN, new CatalogCommand.DeleteModel(Town.DIGITS, "retired"));
+        town.does(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        assertThat(overview(town).lanes()).isNotEmpty().flatMap(Overview.Lane::serving).isEmpty();
+    }
+
+    private static Overview overview(Town town) {
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts());
     }
 }
