@@ -86,6 +86,10 @@ public record Difference(VersionId before, List<FieldChange> changes) {
         fields.keySet().removeAll(NOTED);
         fields.putAll(fields(fields.remove("lineage")));
         fields.remove("artifacts");
+        Map<String, Json> parameters = new TreeMap<>();
+        version.lineage().parameters()
+                .forEach((name, value) -> parameters.put(name, Json.string(value.isEmpty() ? "(empty)" : value)));
+        fields.put("parameters", Json.object(parameters));
         Map<String, Json> files = new TreeMap<>();
         for (Artifact file : version.artifacts()) {
             files.put(file.name(), Json.string(file.digest().value()));

@@ -79,6 +79,10 @@ public final class Words {
         return why.isEmpty() ? "" : ": " + why;
     }
 
+    private static String ofRollback(String why) {
+        return because(why.replaceFirst("^rolled back: ", ""));
+    }
+
     private static String tags(String verb, List<String> keys) {
         return keys.isEmpty()
                 ? ""
@@ -153,7 +157,10 @@ public final class Words {
                         + (e.reason().isBlank() ? "" : "; reason: " + e.reason()));
             case Event.RolloutApproved e ->
                 Optional.of("approved by " + e.approval().by() + because(e.approval().comment()));
-            case Event.RolloutMoved e -> Optional.of("rollout " + of(e.state()) + because(e.why()));
+            case Event.RolloutMoved e -> Optional.of("rollout " + of(e.state())
+                    + (e.state() == Rollout.State.ROLLING_BACK || e.state() == Rollout.State.ROLLED_BACK
+                            ? ofRollback(e.why())
+                            : because(e.why())));
             case Event.RegionAdvanced e -> Optional.of(e.region() + (e.promoted()
                     ? " promoted"
                     : (e.phase() == RegionRollout.Phase.MONITORING ? ": monitored at " : ": canary at ")
@@ -172,7 +179,7 @@ public final class Words {
             case Event.PauseLifted e -> Optional.of(e.region() + ": a person ended the pause" + because(e.why()));
             case Event.RegionRolledBack e when e.gradual() -> Optional.of(
                     e.region() + " rolls back, in steps if its policy has a gradual rollback" + because(e.why()));
-            case Event.RegionRolledBack e -> Optional.of(e.region() + " rolled back" + because(e.why()));
+            case Event.RegionRolledBack e -> Optional.of(e.region() + " rolled back" + ofRollback(e.why()));
             case Event.RegionRecovery e when e.signature().isEmpty() ->
                 Optional.of(e.region() + ": not known whether users recovered");
             case Event.RegionRecovery e ->

@@ -46,4 +46,10 @@ class DifferenceTest {
 
         assertThat(difference.changes()).containsExactly(new FieldChange("parameters.learning_rate", "0.1", "0.3"));
     }
+
+    @Test
+    void a_removed_parameter_is_named_although_it_was_empty() {
+        assertThat(Difference.between(trained("v2", Map.of("seed", "")), trained("v3", Map.of())).changes())
+                .contains(new FieldChange("parameters.seed", "(empty)", ""));
+    }
 }

@@ -108,4 +108,14 @@ class WordsTest {
         assertThat(Stream.of(119, 179, 7_200, 10_799).map(Duration::ofSeconds).map(Words::duration))
                 .containsExactly("119 s", "2 min 59 s", "2 h", "2 h 59 min");
     }
+
+    @Test
+    void an_emergency_rollback_is_named_once_in_each_line() {
+        Town town = Town.serving();
+        town.advance(town.rollout(Town.V2), Town.AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(town.last().stream().flatMap(event -> Words.of(event).stream()))
+                .anyMatch(line -> line.startsWith("ap-south rolled back: "))
+                .noneMatch(line -> line.contains("back: rolled back"));
+    }
 }
