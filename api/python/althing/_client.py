@@ -6,6 +6,7 @@ import contextlib
 import math
 import os
 import re
+import sys
 import time
 import warnings
 from collections.abc import Callable, Iterable, Mapping
@@ -24,7 +25,8 @@ _OUTAGE_SECONDS = 120
 
 
 def _print(line: str) -> None:
-    print(line, flush=True)
+    encoding = getattr(sys.stdout, "encoding", None) or "utf-8"
+    print(line.encode(encoding, "backslashreplace").decode(encoding), flush=True)
 
 
 class Client:
@@ -95,7 +97,7 @@ class Client:
             artifacts=[each.artifact() for each in sorted(files, key=lambda each: each.name)],
             ioSchema=schema,
             lineage=_lineage(lineage or {}),
-            metrics=_values.texts({} if metrics is None else metrics),
+            metrics=_values.metrics({} if metrics is None else metrics),
         )
         with self._api.before_change(key):
             # finds a region with a quorum: a partitioned one takes files that the others cannot fetch

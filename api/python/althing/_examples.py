@@ -17,7 +17,6 @@ from ._records import Json
 _EXAMPLES = "reference-answers.json"
 _LARGEST_EXAMPLES = 16 << 20
 _LARGEST = {"FP16": 65504.0, "FP32": 3.4028235e38}
-_NOT_FINITE = ("NaN", "Infinity", "-Infinity")
 
 
 def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File:
@@ -77,7 +76,7 @@ def _input_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
         kind, wrong = f"whole number of {datatype}", [each for each in values if type(each) is not int or each not in held]
     else:
         largest = _LARGEST.get(datatype, sys.float_info.max)
-        given = [each for each in values if each not in (None, "NaN")]
+        given = [each for each in values if each is not None]
         kind, wrong = f"number of {datatype}", [each for each in given if isinstance(each, str) or abs(each) > largest]
     return f"holds {wrong[0]!r}, which is no {kind}; convert it, or fill in a missing cell" if wrong else None
 
@@ -87,6 +86,8 @@ def _output_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
     fractions = any(isinstance(each, float) and 0.001 < each % 1 < 0.999 for each in values)
     if tensor["datatype"] in ("INT64", "BYTES") and fractions:
         return "holds fractions, and the model answers classes there; give predict(X), or a dict by name with all columns"
+    if "INT" in tensor["datatype"] and any(isinstance(each, str) and not each.lstrip("-").isdigit() for each in values):
+        return "holds a text, and the model answers numbers there; give the classes as it was trained on them"
     return None
 
 

@@ -4,9 +4,11 @@ from __future__ import annotations
 
 import json
 import re
+import warnings
 from collections.abc import Mapping
 from datetime import date, timedelta
 from decimal import Decimal
+from numbers import Real
 from typing import Any
 from uuid import UUID
 
@@ -14,6 +16,7 @@ from ._errors import InvalidInput
 
 # tolist() would make 0.949999988079071 of 0.95, and nanoseconds of a time
 _LOSSY = ("float32", "float16", "datetime", "timedelta")
+_NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
 
 
 def plain(value: Any) -> Any:
@@ -69,6 +72,19 @@ def texts(values: Mapping[str, Any]) -> dict[str, str]:
     return {str(name): _text(value) for name, value in dict(values).items()}
 
 
+def metrics(values: Mapping[str, Any]) -> dict[str, str]:
+    """With an array of one number as that number, since searches compare only numbers."""
+    found = texts({name: _single(_builtin(value)) for name, value in dict(values).items()})
+    others = [name for name, text in found.items() if not _NUMBER.fullmatch(text)]
+    if others:
+        warnings.warn(f"searches cannot compare the metrics {others}; give one finite number for each", stacklevel=3)
+    return found
+
+
+def _single(value: Any) -> Any:
+    return _single(value[0]) if isinstance(value, (list, tuple)) and len(value) == 1 else value
+
+
 def _text(value: Any) -> str:
     text = str(_builtin(value))
     # a memory address would make each run's request another one
@@ -81,13 +97,16 @@ def _builtin(value: Any) -> Any:
         return value
     if isinstance(value, (date, timedelta)):
         return str(value)
+    if type(value).__name__ == "matrix":
+        value = value.getA()
     dtype = str(getattr(value, "dtype", "")) if hasattr(value, "tolist") else ""
     if getattr(value, "shape", None) == () and dtype.startswith(_LOSSY):
         return float(str(value)) if dtype.startswith("float") else str(value)
     if dtype == "torch.float32" and value.shape == ():
         return float(f"{value.tolist():.7g}") if value.tolist() % 1 else value.tolist()
     labels = list(value.keys()) if dtype and hasattr(value, "keys") else []
-    if type(value) is dict or (labels != list(range(len(labels))) and len(set(labels)) == len(labels)):
+    numbered = all(isinstance(label, Real) and label == place for place, label in enumerate(labels))
+    if type(value) is dict or (not numbered and len(set(labels)) == len(labels)):
         return {_builtin(name): _builtin(each) for name, each in dict(value).items()}
     if dtype.startswith(_LOSSY):
         value = list(value.to_numpy() if dtype.startswith("float") and hasattr(value, "to_numpy") else value)

@@ -1,6 +1,8 @@
 """The promises of docs/PYTHON.md, against the local cluster that ALTHING_TARGET names. LocalClusterTest runs this."""
 
 import array
+import contextlib
+import io
 import json
 import os
 import socket
@@ -18,7 +20,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import althing
-from althing import _examples, _files, _values
+from althing import _client, _examples, _files, _values
 
 HOME = Path(os.environ["ALTHING_TARGET"]).parent
 ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
@@ -337,9 +339,23 @@ class ClientTest(unittest.TestCase):
             self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": ROWS, "outputs": [0, float("nan")]})
 
     def test_an_input_that_no_region_can_read_is_refused_before_the_name_is_used(self):
-        for cell in (float("inf"), "-Infinity", 1e300):
+        for cell in (float("inf"), "-Infinity", "NaN", 1e300):
             with self.assertRaisesRegex(althing.InvalidInput, "no number of FP32"):
                 self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": [[cell, *ROWS[0][1:]]], "outputs": [0]})
+
+    def test_names_of_classes_are_refused_where_the_model_answers_numbers(self):
+        with self.assertRaisesRegex(althing.InvalidInput, "the model answers numbers"):
+            self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": ROWS, "outputs": ["cat", "dog"]})
+
+    def test_an_array_of_one_number_is_a_metric_and_a_longer_one_gets_a_warning(self):
+        with self.assertWarnsRegex(UserWarning, r"metrics \['folds'\]"):
+            found = _values.metrics({"auc": array.array("d", [0.97]), "folds": [1, 2]})
+        self.assertEqual({"auc": "0.97", "folds": "[1, 2]"}, found)
+
+    def test_progress_is_printed_in_any_encoding(self):
+        with contextlib.redirect_stdout(io.TextIOWrapper(io.BytesIO(), "ascii")) as out:
+            _client._print("f\xeate")
+        self.assertIn(rb"f\xeate", out.buffer.getvalue())
 
     def test_an_empty_target_is_not_the_default_cluster(self):
         self.assertRaises(althing.InvalidInput, althing.Client, "")
