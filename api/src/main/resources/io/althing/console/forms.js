@@ -110,18 +110,30 @@ function upload(file, digest) {
   });
 }
 
+// What may be a slip in a line of tags, metrics or parameters; empty if nothing.
+function doubtAbout(name, line, key, value) {
+  const several = /^[^=]+=[^=([{"']*,\s*[\w.-]+\s*=/.test(line) || /^[\w.-]+=[\w.+-]+(;?\s+[\w.-]+=\S+)+$/.test(line) || (name === 'metrics' && /=[^\s;]*[\s;]/.test(key));
+  if (several) return `The line "${line}" seems to have several ${name}; write each on its own line. `;
+  if (name === 'metrics' && !/^[-+]?(\d+\.?\d*|\.\d+)(e[-+]?\d+)?$/i.test(value)) return `Searches cannot compare "${value}"; write ${key} as a number alone, such as -0.5. `;
+  return /.[,;]$/.test(value) ? `The value of ${key} ends with "${value.at(-1)}", which searches would take as a part of it. ` : '';
+}
+
+const doubted = {};
+
 function pairs(name) {
   const found = new Map();
+  let doubts = '';
   for (const line of field(name).split('\n').map(text => text.trim()).filter(Boolean)) {
     // a metric's value is a number, while its name may be recall@fpr=0.01
     const [, key, value] = line.match(name === 'metrics' ? /^([^=].*?)\s*=\s*([^=]*)$/ : /^([^=]+?)\s*=\s*(.*)$/) ?? [];
     if (!key) throw new Error(`The line "${line}" of the ${name} is not NAME=VALUE`);
-    if (/^[^=]+=[^=([{"']*,\s*[\w.-]+\s*=/.test(line) || /^[\w.-]+=[\w.+-]+(;?\s+[\w.-]+=\S+)+$/.test(line)) throw new Error(`The line "${line}" has several ${name}; write each on its own line`);
-    if (name === 'metrics' && /^-?\d+,\d+$/.test(value)) throw new Error(`Searches cannot compare ${value}; write ${key} without a comma, with a decimal point if it needs one`);
-    if (name === 'metrics' && /=[^\s;]*[\s;]/.test(key)) throw new Error(`The line "${line}" has several metrics; write each on its own line`);
-    if (name === 'metrics' && (!value || (/^[-+]?\.?\d[-+.,\de]*\s*([;%]|[a-z]+)?$/i.test(value) && Number.isNaN(Number(value))))) throw new Error(`Searches cannot compare "${value}"; write ${key} as a number alone`);
     if (found.has(key)) throw new Error(`The ${name} name ${key} twice`);
+    doubts += doubtAbout(name, line, key, value);
     found.set(key, value);
+  }
+  if (doubts && doubted[name] !== doubts) {
+    doubted[name] = doubts;
+    throw new Error(`${doubts}${AGAIN} to keep it as it is`);
   }
   return Object.fromEntries(found);
 }

@@ -51,7 +51,7 @@ class EditFormsTest {
         browser.await("document.body.innerText.includes('write each on its own line')");
         browser.type("[name=tags]", "team=risk tier=1");
         browser.press("Save");
-        browser.await("document.body.innerText.includes('team=risk tier=1\" has several')");
+        browser.await("document.body.innerText.includes('team=risk tier=1\" seems to have several')");
         browser.type("[name=tags]", "team = risk");
         browser.value("document.querySelector('[data-key=old] input').click()");
         browser.press("Save");

@@ -51,10 +51,14 @@ class RegisterFormTest {
             browser.type("[name=version]", "v1");
             browser.type("[name=metrics]", "accuracy = 0.9");
             browser.type("[name=features]", "clicks:12, views:3");
+            browser.type("[name=parameters]", "augment=flip,p=0.5\nlr=0.1,");
+            browser.press("Register");
+            browser.await("/several parameters.*lr ends with/.test(document.body.innerText)");
             browser.press("Register");
             browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
             browser.follow("v1");
-            assertThat(browser.text()).contains("by olga", "clicks:12 views:3", "accuracy\t0.9", "input x\tBYTES [7]",
+            assertThat(browser.text()).contains("augment\tflip,p=0.5", "by olga", "clicks:12 views:3", "accuracy\t0.9",
+                    "input x\tBYTES [7]",
                     Sha256.of(Files.readAllBytes(model)).value());
             requireDigestsOfAnyLength(browser);
             browser.open(region.base().resolve("/console/models/echo/register").toString());
