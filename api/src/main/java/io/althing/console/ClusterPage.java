@@ -119,7 +119,10 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 round.at().filter(at -> partitioned && !report.fenced())
                         .map(at -> at.minusMillis(report.leaderSilenceMillis())),
                 report.fenced() ? "its log says why" : partitioned ? "or longer, if it started then" : "",
-                behind == 0 ? "none" : behind + (behind == 1 ? " log entry" : " log entries"), disk(report),
+                behind == 0
+                        ? (state.equals("up") ? "none" : "unknown")
+                        : behind + (behind == 1 ? " log entry" : " log entries"),
+                disk(report),
                 certificate(report, round));
     }
 

@@ -1,12 +1,12 @@
 package io.althing.console;
 
-import io.althing.registry.Segment;
 import io.althing.catalog.ModelEntry;
 import io.althing.catalog.VersionEntry;
 import io.althing.history.Happened;
 import io.althing.history.SuccessRate;
 import io.althing.page.Svg;
 import io.althing.page.Words;
+import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.Lineage;
@@ -14,6 +14,7 @@ import io.althing.registry.Model;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -26,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,16 +38,19 @@ import java.util.stream.Stream;
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
-public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, ModelEntry entry, Segments segments,
+public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, ModelEntry entry, List<Alias> aliases,
+        Segments segments,
         List<VersionEntry> versions, boolean more,
         List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
+    private static final int METRICS = 5;
     /** The width of a digit in the chart's labels, in pixels. */
     private static final double LETTER = 8.5;
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
             "#5f6b76");
 
     public ModelPage {
+        aliases = List.copyOf(aliases);
         versions = List.copyOf(versions);
         serving = List.copyOf(serving);
         rates = List.copyOf(rates);
@@ -67,7 +71,7 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
         return ModelEntry.find(state, name)
                 .map(model -> new ModelPage(layout.about(name), Recall.of(state, name, layout),
-                        RegionChoice.of(state, name, layout), model,
+                        RegionChoice.of(state, name, layout), model, state.all(Table.ALIASES, name + "/"),
                         new Segments(Segment.of(state, name), Segment.heldBy(state, name)),
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
@@ -88,11 +92,29 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
                 .flatMap(each -> each));
     }
 
-    /** The names of all metrics that versions were registered with. */
+    public List<VersionId> servedVersions() {
+        return served().distinct().toList();
+    }
+
+    public List<String> aliasesOf(VersionId version) {
+        return aliases.stream().filter(alias -> alias.version().equals(version)).map(alias -> alias.name().value())
+                .toList();
+    }
+
+    /** The metrics that get a column: those that most versions have, and of these the short names, since long ones tend to be per class. */
     public List<String> metrics() {
-        var names = new TreeSet<String>();
-        versions.forEach(version -> names.addAll(version.version().metrics().keySet()));
-        return List.copyOf(names);
+        return metricCounts().entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed()
+                .thenComparing(metric -> metric.getKey().length()).thenComparing(Map.Entry::getKey))
+                .limit(METRICS).map(Map.Entry::getKey).sorted().toList();
+    }
+
+    public boolean hasMoreMetrics() {
+        return metricCounts().size() > METRICS;
+    }
+
+    private Map<String, Long> metricCounts() {
+        return versions.stream().flatMap(each -> each.version().metrics().keySet().stream())
+                .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
     }
 
     /** Where the version serves now, or may still serve, in words. */
@@ -191,16 +213,19 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
-        return new ModelPage(layout, recall, regions, entry, segments, newest, olderOnes, serving, chart, rates,
+        return new ModelPage(layout, recall, regions, entry, aliases, segments, newest, olderOnes, serving, chart,
+                rates,
                 unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(layout, recall, regions, entry, segments, versions, more, serving, chart, lately, unread);
+        return new ModelPage(layout, recall, regions, entry, aliases, segments, versions, more, serving, chart, lately,
+                unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(layout, recall, regions, entry, segments, versions, more, serving, chart, rates, why);
+        return new ModelPage(layout, recall, regions, entry, aliases, segments, versions, more, serving, chart, rates,
+                why);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -219,7 +244,7 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
                         .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
-        return new ModelPage(layout, recall, this.regions, entry, segments, versions, more, serving,
+        return new ModelPage(layout, recall, this.regions, entry, aliases, segments, versions, more, serving,
                 regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
                 rates, unread);
     }

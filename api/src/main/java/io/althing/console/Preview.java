@@ -4,6 +4,7 @@ import io.althing.registry.Actor;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.Freeze;
 import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
 import io.althing.registry.Outcome;
@@ -166,8 +167,19 @@ record Preview(RegistryState state, Actor reader) {
                 : " " + regions + " will keep " + back.version() + ", for want of another good version.";
     }
 
-    /** What the model's next rollout ends when it begins; empty if nothing. */
-    String nextRollout(ModelName model) {
+    /** What the model's next rollout in these regions waits for, and what it ends when it begins; empty if nothing. */
+    String nextRollout(ModelName model, List<Region> regions) {
+        return Freeze.active(state, StepGates.clock(state, Instant.now()).time()).stream().map(freeze -> {
+            String frozen = regions.stream().filter(region -> freeze.holds(state, model, region)).map(Region::value)
+                    .collect(Collectors.joining(", "));
+            return frozen.isEmpty()
+                    ? ""
+                    : freeze.by() + " has frozen rollouts in " + frozen + " (" + freeze.reason()
+                            + "); the overview says until when. ";
+        }).collect(Collectors.joining()) + endedByNext(model);
+    }
+
+    private String endedByNext(ModelName model) {
         return state.get(Table.LATEST_ROLLOUTS, model.value())
                 .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value())).map(former -> {
                     boolean watched = former.state() == Rollout.State.ROLLING_BACK

@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param unserved those of them that serve nothing of the model
  * @param away the cluster's regions that are absent or on hold
- * @param ends what a rollout's beginning would end of the one before, in words
+ * @param ends the freezes, and what a rollout's beginning would end of the one before, in words
 
  */
 public record RegionChoice(List<String> offered, List<String> unserved, List<String> away, String ends) {
@@ -41,7 +41,7 @@ public record RegionChoice(List<String> offered, List<String> unserved, List<Str
                         .toList(),
                 state.all(Table.REGIONS, "").stream().map(RegionRecord::region)
                         .filter(region -> !present.contains(region)).map(Region::value).toList(),
-                new Preview(state, layout.actor()).nextRollout(model));
+                new Preview(state, layout.actor()).nextRollout(model, offered));
     }
 
     private static List<Region> serving(RegistryState state, ModelName model) {

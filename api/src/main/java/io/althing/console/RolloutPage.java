@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * @param approvers the roles whose approval it waits for
  * @param waivable the regions that a person can let go on without a result of their analysis
  * @param onAbort what an abort by the reader would change
- * @param onStart what its beginning would end of the rollout before
+ * @param onStart the freezes, and what its beginning would end of the rollout before
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reach, Journey journey, boolean approvable,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onReject,
@@ -202,7 +202,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                                 .noneMatch(layout.actor().people()::contains),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
-                preview.abort(rollout), preview.reject(rollout), preview.nextRollout(rollout.model()), List.of(),
+                preview.abort(rollout), preview.reject(rollout), preview.nextRollout(rollout.model(), rollout.scope()),
+                List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of()));
     }

@@ -34,6 +34,7 @@ public record VersionList(PageLayout layout, Search search, List<VersionEntry> v
     static final List<String> FIELDS = Stream.concat(LINEAGE.stream(),
             Stream.of("model", "name", "tag", "stage", "metric", "parameter", "since", "until", "sort")).toList();
     private static final int PAGE = 50;
+    private static final int METRICS = 256;
 
     public VersionList {
         versions = List.copyOf(versions);
@@ -72,9 +73,10 @@ public record VersionList(PageLayout layout, Search search, List<VersionEntry> v
         return LINEAGE.stream().anyMatch(search.wanted()::containsKey);
     }
 
-    /** The metrics by which the form offers to order: those on this page. */
+    /** The metrics by which the form offers to order: of those on this page, as many as one version may have. */
     public List<String> metrics() {
-        return versions.stream().flatMap(entry -> entry.version().metrics().keySet().stream()).distinct().sorted()
+        return versions.stream().flatMap(entry -> entry.version().metrics().keySet().stream()).distinct().limit(METRICS)
+                .sorted()
                 .toList();
     }
 }

@@ -142,6 +142,10 @@ async function show() {
     }
   } finally {
     showing = false;
+    // a dialog covers the bands
+    const old = dialog.querySelector('#ask-old');
+    old.textContent = (silence.hidden ? content.querySelector('#cut-off') : silence).textContent.trim();
+    old.hidden = !old.textContent;
   }
 }
 
@@ -209,11 +213,10 @@ async function unseenQuarantine(button, body) {
 }
 
 // A version that was never rolled out can be deleted, and its name be given to other files.
-async function unseenReplacement({dataset: {created}}, body) {
+async function unseenReplacement({dataset: {version, created}}) {
   if (!created) return undefined;
-  const {model, version} = JSON.parse(body);
-  const now = await read(`/v1/models/${model}/versions/${version}`);
-  const news = `By now ${version} is the name of another version than this page showed.`;
+  const now = await read(version);
+  const news = `By now ${now?.version} is the name of another version than this page showed.`;
   return now?.createdAt && Date.parse(now.createdAt) !== Number(created) && !dialog.querySelector('#ask-what').textContent.includes(news) ? news : undefined;
 }
 
@@ -297,7 +300,7 @@ async function send() {
   const starts = post === '/v1/rollouts';
   const news = (await Promise.all([unseenQuarantine, unseenReplacement, unseenStop, unseenEnd, unseenLoss, unseenRegions, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
-  if ((starts || /\/(lift-quarantine|approve|promote|resume)$/.test(post)) && (!dialog.open || sent !== request)) return;
+  if ((starts || /\/(lift-quarantine|approve|promote|resume|stage)$/.test(post)) && (!dialog.open || sent !== request)) return;
   if (news) {
     if (sent !== request) {
       alert(`The abort was not sent, and the rollout goes on. ${news}`);

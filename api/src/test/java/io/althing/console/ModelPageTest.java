@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.catalog.VersionEntries;
 import io.althing.history.Happened;
+import io.althing.page.Page;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
@@ -13,7 +17,10 @@ import io.althing.registry.VersionId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ModelPageTest {
@@ -104,5 +111,29 @@ class ModelPageTest {
                 "us-east (may still serve it)");
         assertThat(page().where(Town.V1)).containsExactly("ap-south", "eu-west (not confirmed yet)",
                 "us-east (cannot serve it)");
+    }
+
+    @Test
+    void whoever_rolls_out_is_told_of_a_freeze() {
+        town.at(Instant.parse("2200-01-01T00:00:00Z"));
+        Instant until = Instant.parse("2200-01-03T00:00:00Z");
+        town.does(Town.OPERATOR, new FreezeRollouts(new FreezeId("01JAAAAAAAAAAAAAAAAAAAAA01"), until, List.of(Town.EU),
+                List.of(), "sale"));
+        assertThat(page().trial(new VersionEntries(town.state()).of(town.stored(Town.V2))))
+                .contains("olga has frozen rollouts in eu-west (sale)");
+    }
+
+    @Test
+    void of_many_metrics_five_get_a_column_and_what_is_served_comes_first() {
+        var metrics = new TreeMap<>(Map.of("loss", "0.1"));
+        IntStream.range(0, 200).forEach(number -> metrics.put("class_" + number, "0.5"));
+        var wide = new VersionId("wide");
+        ModelVersion like = town.stored(Town.V1);
+        town.does(Town.OPERATOR, new Command.RegisterVersion(Town.DIGITS, wide, "", like.artifacts(), like.ioSchema(),
+                like.lineage(), metrics));
+        ModelPage page = page().with(List.of(new VersionEntries(town.state()).of(town.stored(wide))), false);
+        assertThat(page.metrics()).hasSize(5).contains("loss");
+        assertThat(Page.of("console/model.jte", page)).containsSubsequence("Version v1</a>: ap-south",
+                "Emergency rollback", "five of the metrics");
     }
 }

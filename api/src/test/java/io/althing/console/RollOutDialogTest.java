@@ -3,10 +3,13 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.Town;
+import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -152,5 +155,21 @@ class RollOutDialogTest {
         browser.value(CONFIRM);
         browser.await("window.body");
         assertThat(browser.value("body").asText()).contains("\"regions\":[\"eu-west\"]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Roll out", "Mark as staged"})
+    void a_version_that_is_replaced_behind_the_dialog_is_named(String button) throws Exception {
+        var version = new VersionId(button.replace(' ', '-').toLowerCase(Locale.ROOT));
+        Moves.register(region, version);
+        try {
+            browser.open(region.base().resolve("/console/models/digits/versions/" + version).toString());
+            browser.press(button);
+            lookUpGets("Promise.resolve(Response.json({version: 'v9', createdAt: '2001-01-01T00:00:00Z'}))");
+            browser.value(CONFIRM);
+            browser.await("ask.innerText.includes('v9 is the name of another version')");
+        } finally {
+            region.propose(Town.OPERATOR, new CatalogCommand.DeleteVersion(Town.DIGITS, version, "tried"));
+        }
     }
 }

@@ -28,7 +28,17 @@ public record Freeze(FreezeId id, Instant since, Instant until, List<Region> reg
     public boolean covers(ModelName model, Region region) {
         var scope = new Actor.Limits(models, regions);
         return scope.include(model) && scope.include(List.of(region))
-                && (except.isEmpty() || !new Actor.Limits(except, List.of()).include(model));
+                && !liftedFor(model);
+    }
+
+    /** Like {@link #covers}, but a segment is also frozen with its main model. */
+    public boolean holds(RegistryState state, ModelName model, Region region) {
+        return covers(model, region) || (covers(Segment.mainModel(state, model), region)
+                && !(FeatureLevel.agreed(state) >= FeatureLevel.SEGMENT_RULES && liftedFor(model)));
+    }
+
+    private boolean liftedFor(ModelName model) {
+        return !except.isEmpty() && new Actor.Limits(except, List.of()).include(model);
     }
 
     /** For people: "all models in eu-west, except fraud". */
