@@ -28,12 +28,12 @@
 @endif
 <main id="content" tabindex="-1">
 <div id="cut-off">@if(layout.silent().isPresent())
-<p class="band" role="alert">This region has not heard the others for at least ${Words.duration(layout.silent().get())}. What you see may be old. For a rollback or another change, open the console of another region.</p>
+<p class="band"><span role="alert">This region has not heard the others</span> for at least ${Words.duration(layout.silent().get())}. <span role="alert">What you see may be old. For a rollback or another change, open the console of another region.</span></p>
 @endif</div>
 ${content}
 </main>
 @if(layout.whole())
-<dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p id="ask-old" class="doubtful" hidden></p><p id="ask-what"></p>
+<dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p class="note" id="ask-subject"></p><p id="ask-old" class="doubtful" hidden></p><p id="ask-what"></p>
 <fieldset id="ask-regions" hidden><legend>Regions</legend></fieldset>
 <label for="ask-words">Why</label><input id="ask-words" autocomplete="off" maxlength="1000">
 <p id="ask-fault" class="bad" role="alert"></p>

@@ -1,3 +1,4 @@
+@import io.althing.console.MetricColumns
 @import io.althing.console.ModelPage
 @param ModelPage page
 !{var metrics = page.metrics();}
@@ -13,11 +14,11 @@
 @endif
 <p>Owner ${page.model().owner()}, since @template.console.time(at = page.model().createdAt()).
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
-@for(var served : page.servedVersions())<p><a href="${versions}${served.value()}">Version ${served.value()}</a>: ${String.join(", ", page.where(served))}</p>@endfor
-@if(!page.aliases().isEmpty())<p>Aliases: @for(var alias : page.aliases())<a class="pair" href="${versions}${alias.version().value()}">${alias.name().value()}=${alias.version().value()}</a> @endfor</p>@endif
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
 @if(page.isServed())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/stop" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().stopWords()}" disabled="${!page.recall().allowed()}">Stop serving</button>@endif</div>
 @if(!page.recall().allowed())<p class="note">A rollout, a rollback or a stop needs the role operator for this model@if(page.segments().held().isPresent()) and its main model@endif in at least one region.</p>@endif
+<div>@for(var served : page.servedVersions())<p><a href="${versions}${served.value()}">Version ${served.value()}</a> serves in ${String.join(", ", page.where(served))}</p>@endfor
+@if(!page.aliases().isEmpty())<p>Aliases: @for(var alias : page.aliases())<a class="pair" href="${versions}${alias.version().value()}">${alias.name().value()}=${alias.version().value()}</a> @endfor</p>@endif</div>
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
 @endif
@@ -41,9 +42,9 @@
 <section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2><div class="edits"><a class="button" href="/console/versions?model=${page.model().name().value()}">Search versions</a><a class="button" href="/console/models/${page.model().name().value()}/register">New version</a></div></div>
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet. Press "New version", or run <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
-@if(page.hasMoreMetrics())<p class="note">This table has five of the metrics. A version's page and "Compare" have all; "Search versions" shows those that you name.</p>@endif
+@if(metrics.more())<p class="note">This table has five of the metrics. A version's page and "Compare" have all; "Search versions" shows those that you name.</p>@endif
 <div class="wide"><table class="stacked versions"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">State</th><th scope="col">Serves in</th>
-@for(String metric : metrics)<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>
+@for(String metric : metrics.names())<th scope="col">@for(String part : metric.split("(?<=_)"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>
 @for(var entry : page.versions())
 !{var version = entry.version();}
 <tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div>
@@ -52,7 +53,7 @@
 <td>@template.console.readiness(entry = entry)
 @template.console.versionButtons(page = page, entry = entry)</td>
 <td>@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>
-@for(String metric : metrics)<td class="number" data-label="${metric}">${version.metrics().getOrDefault(metric, "–")}</td>@endfor
+@for(String metric : metrics.names())<td class="number" data-label="${metric}" title="${version.metrics().get(metric)}">${MetricColumns.brief(version.metrics().getOrDefault(metric, "–"))}</td>@endfor
 <td class="note">@for(String words : page.origin(version))<div>${words}</div>@endfor
 @if(!version.lineage().parameters().isEmpty())<details><summary>parameters</summary>@template.console.pairs(all = version.lineage().parameters())</details>@endif</td></tr>
 @endfor

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,7 +42,6 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
         List<VersionEntry> versions, boolean more,
         List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
     private static final int HALF = 5_000;
-    private static final int METRICS = 5;
     /** The width of a digit in the chart's labels, in pixels. */
     private static final double LETTER = 8.5;
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
@@ -101,20 +99,8 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
                 .toList();
     }
 
-    /** The metrics that get a column: those that most versions have, and of these the short names, since long ones tend to be per class. */
-    public List<String> metrics() {
-        return metricCounts().entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed()
-                .thenComparing(metric -> metric.getKey().length()).thenComparing(Map.Entry::getKey))
-                .limit(METRICS).map(Map.Entry::getKey).sorted().toList();
-    }
-
-    public boolean hasMoreMetrics() {
-        return metricCounts().size() > METRICS;
-    }
-
-    private Map<String, Long> metricCounts() {
-        return versions.stream().flatMap(each -> each.version().metrics().keySet().stream())
-                .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+    public MetricColumns metrics() {
+        return MetricColumns.of(versions.stream().flatMap(each -> each.version().metrics().keySet().stream()));
     }
 
     /** Where the version serves now, or may still serve, in words. */

@@ -21,7 +21,7 @@ public record Pairs(List<String> shown, int more) {
     /** @param asked what the reader searches for; names in it come first */
     public static Pairs of(Map<String, String> all, String asked) {
         return new Pairs(all.keySet().stream().sorted(Comparator.comparing(name -> !names(asked, name))).limit(MOST)
-                .map(name -> name + "=" + brief(visible(all.getOrDefault(name, "")))).toList(),
+                .map(name -> name + "=" + brief(visible(all.getOrDefault(name, "")), LONGEST)).toList(),
                 Math.max(0, all.size() - MOST));
     }
 
@@ -35,9 +35,9 @@ public record Pairs(List<String> shown, int more) {
                 .matcher(asked).find();
     }
 
-    private static String brief(String value) {
-        return value.codePointCount(0, value.length()) > LONGEST
-                ? value.substring(0, value.offsetByCodePoints(0, LONGEST)) + "…"
+    static String brief(String value, int longest) {
+        return value.codePointCount(0, value.length()) > longest
+                ? value.substring(0, value.offsetByCodePoints(0, longest)) + "…"
                 : value;
     }
 }

@@ -142,11 +142,16 @@ async function show() {
     }
   } finally {
     showing = false;
-    // a dialog covers the bands
-    const old = dialog.querySelector('#ask-old');
-    old.textContent = (silence.hidden ? content.querySelector('#cut-off') : silence).textContent.trim();
-    old.hidden = !old.textContent;
+    warnInDialog();
   }
+}
+
+// A dialog covers the bands, and keeps its old text when the node is back.
+function warnInDialog() {
+  const old = dialog.querySelector('#ask-old');
+  const band = (silence.hidden ? content.querySelector('#cut-off') : silence).textContent.trim();
+  old.hidden = !band && (old.hidden || !dialog.open);
+  old.textContent = band || 'This dialog may describe an earlier state. Close it to see the present one.';
 }
 
 localize(content);
@@ -161,8 +166,10 @@ const REFUSALS = {
   401: 'Your sign-in has ended. Sign in again in another tab and press the button once more, or cancel',
   412: 'The rollout has moved on since this page showed it. Cancel, and look again',
 };
+const NO_FREEZE = 'By now no freeze holds this rollout, and it ends no monitoring or watch.';
 let pressed;
 let sent = {};
+let shownEnds;
 
 function ask(button) {
   pressed = button;
@@ -179,6 +186,9 @@ function ask(button) {
   words.hidden = words.labels[0].hidden = !button.dataset.field;
   words.required = 'required' in button.dataset;
   offerRegions(button.dataset);
+  shownEnds = button.dataset.ends?.trim() ?? '';
+  dialog.querySelector('#ask-subject').textContent = [...content.querySelectorAll('h1 a')].map(link => link.textContent).join(' ') || (button.dataset.post.match(/^\/v1\/models\/([^/]+)/)?.[1] ?? '');
+  warnInDialog();
   dialog.showModal();
   words.focus();
 }
@@ -243,11 +253,17 @@ async function pageNow(patience) {
 
 const buttonNow = async (selector, patience) => (await pageNow(patience))?.querySelector(selector)?.dataset;
 
-// The rollout before may have begun its monitoring or its watch since the page was made.
+// A freeze, or the monitoring or the watch of the rollout before, may have begun or ended since the page was made.
 async function unseenEnd({dataset: {post}}, body) {
   if (post !== '/v1/rollouts' && JSON.parse(body).meaning !== 'approve') return undefined;
-  const ends = (await buttonNow(`[data-post="${post}"]`, PATIENCE))?.ends?.trim();
-  return ends && !dialog.querySelector('#ask-what').textContent.includes(ends) ? ends : undefined;
+  const request = sent;
+  const button = await buttonNow(`[data-post="${post}"]`, PATIENCE);
+  const ends = button?.ends?.trim() ?? '';
+  if (!button || sent !== request || ends === shownEnds) return undefined;
+  const what = dialog.querySelector('#ask-what');
+  what.textContent = what.textContent.replace(NO_FREEZE, '').replace(shownEnds, '');
+  shownEnds = ends;
+  return ends || NO_FREEZE;
 }
 
 // An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing or a bad version, or that a rollback has begun.

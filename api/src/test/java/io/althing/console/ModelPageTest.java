@@ -132,8 +132,8 @@ class ModelPageTest {
         town.does(Town.OPERATOR, new Command.RegisterVersion(Town.DIGITS, wide, "", like.artifacts(), like.ioSchema(),
                 like.lineage(), metrics));
         ModelPage page = page().with(List.of(new VersionEntries(town.state()).of(town.stored(wide))), false);
-        assertThat(page.metrics()).hasSize(5).contains("loss");
-        assertThat(Page.of("console/model.jte", page)).containsSubsequence("Version v1</a>: ap-south",
-                "Emergency rollback", "five of the metrics");
+        assertThat(page.metrics().names()).hasSize(5).contains("loss");
+        assertThat(Page.of("console/model.jte", page)).containsSubsequence("Version v1</a> serves in ap-south",
+                "five of the metrics");
     }
 }

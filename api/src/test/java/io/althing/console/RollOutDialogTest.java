@@ -172,4 +172,19 @@ class RollOutDialogTest {
             region.propose(Town.OPERATOR, new CatalogCommand.DeleteVersion(Town.DIGITS, version, "tried"));
         }
     }
+
+    @Test
+    void a_freeze_that_ends_behind_the_dialog_is_no_longer_named() throws Exception {
+        browser.value(
+                """
+                        window.fetch = async (to, how) => how.cache ? new Response('<p data-post="/approve">') : new Promise(() => window.approved ||= how.body);
+                        ask.close();
+                        content.insertAdjacentHTML('beforeend', `<button id="yes" data-post="/approve" data-body='{"meaning":"approve"}' data-what="Frozen." data-ends="Frozen. ">`);
+                        yes.click()""");
+        browser.value(CONFIRM);
+        browser.await(
+                "ask.innerText.includes('no freeze holds') && !ask.innerText.includes('Frozen') && !window.approved");
+        browser.value(CONFIRM);
+        browser.await("window.approved");
+    }
 }

@@ -1,0 +1,51 @@
+package io.althing.console;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The metrics that fit into a table of versions.
+ *
+ * @param more whether the versions have others
+ */
+public record MetricColumns(List<String> names, boolean more) {
+
+    private static final int MOST = 5;
+    private static final int DIGITS = 5;
+    private static final int LONGEST_TEXT = 12;
+    private static final Pattern OF_ONE_CLASS = Pattern.compile("[-_./ ]\\d+($|[-_./ ])");
+    private static final Pattern HELD_OUT = Pattern
+            .compile("(?i)(^|[-_./ ])(e?val|valid(ation)?|test|holdout)($|[-_./ ])");
+    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,20}(\\.\\d{0,40})?([eE][-+]?\\d{1,3})?");
+
+    public MetricColumns {
+        names = List.copyOf(names);
+    }
+
+    /** @param all the name of each metric of each version */
+    static MetricColumns of(Stream<String> all) {
+        Map<String, Long> counts = all.collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        Comparator<String> order = Comparator.comparing((String name) -> OF_ONE_CLASS.matcher(name).find())
+                .thenComparing(name -> -counts.getOrDefault(name, 0L))
+                .thenComparing(name -> !HELD_OUT.matcher(name).find())
+                .thenComparing(String::length).thenComparing(Comparator.naturalOrder());
+        return new MetricColumns(counts.keySet().stream().sorted(order).limit(MOST).sorted().toList(),
+                counts.size() > MOST);
+    }
+
+    /** A value that fits into a column. A number keeps all digits before its point. */
+    public static String brief(String value) {
+        if (!NUMBER.matcher(value).matches()) {
+            return Pairs.brief(value, LONGEST_TEXT);
+        }
+        var exact = new BigDecimal(value);
+        BigDecimal rounded = exact.round(new MathContext(Math.max(DIGITS, exact.precision() - exact.scale())));
+        return rounded.precision() == exact.precision() ? value : rounded.toString();
+    }
+}

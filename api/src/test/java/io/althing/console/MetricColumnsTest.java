@@ -1,0 +1,26 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MetricColumnsTest {
+
+    @Test
+    void validation_comes_before_training_and_single_classes_come_last() {
+        assertThat(MetricColumns.of(
+                Stream.of("f1_0", "f1_0", "auc", "loss", "recall", "accuracy", "val_auc", "val_loss", "val_accuracy")))
+                .isEqualTo(new MetricColumns(List.of("auc", "loss", "val_accuracy", "val_auc", "val_loss"), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.9348258390950491, 0.93483", "1234567.89, 1234568", "1e-05, 1e-05", "0.90, 0.90", "nan, nan",
+            "far too long a text, far too long…"})
+    void a_value_has_five_significant_digits(String value, String shown) {
+        assertThat(MetricColumns.brief(value)).isEqualTo(shown);
+    }
+}
