@@ -32,13 +32,13 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
         raise Unavailable(f"no label was sent to the agent at {url}: {error}; see `althing status`") from None
     except Unanswered as error:
         raise _unknown(url, str(error)) from None
-    if answer.status == 202:
+    if answer.status == 202 and (answer.json or not items) and all(type(count) is int for count in answer.json.values()):
         return answer.json
     said = answer.json.get("error")
     why = f"{url} answers HTTP {answer.status}: {said or 'is this the operations port of an agent?'}"
     if answer.status == 503 and said:
         raise Unavailable(f"{why}; no label was taken, try again")
-    if answer.status >= 500:
+    if answer.status >= 500 or answer.status == 202:
         raise _unknown(url, f"HTTP {answer.status}")
     if answer.status in (401, 403):
         remedy = "give the agent's operations token as token=... or in ALTHING_OPERATIONS_TOKEN"
@@ -54,7 +54,8 @@ def _items(labels: Any) -> list[dict[str, Any]]:
     if hasattr(labels, "items"):
         if "requestId" in labels or "unit" in labels:
             return [dict(labels.items())]
-        return [{"requestId": request, "label": label} for request, label in labels.items()]
+        by = "unit" if getattr(getattr(labels, "index", None), "name", None) == "unit" else "requestId"
+        return [{by: name, "label": label} for name, label in labels.items()]
     if isinstance(labels, Iterable):
         items = list(labels)
         if all(isinstance(item, dict) for item in items):
