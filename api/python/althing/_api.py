@@ -110,7 +110,7 @@ class Api:
                     causes[place] = str(error)
                     unknown = worth_repeating = True
                     continue
-                if answer.status < 300 and answer.json:
+                if answer.status < 300 and answer.json and (answer.named or not self._answers_any_path(api, answer)):
                     self.region = region
                     return answer.json
                 by_node = str(answer.json.get("type")).startswith(_PROBLEMS)
@@ -125,6 +125,14 @@ class Api:
             if not worth_repeating or time.monotonic() >= end:
                 raise self._given_up(causes, key if unknown else None)
             time.sleep(_PAUSE_SECONDS)
+
+    def _answers_any_path(self, api: str, answer: Answer) -> bool:
+        """A proxy in maintenance does, unlike one that only drops the node's header."""
+        try:
+            other = self._ask("GET", api.rstrip("/") + "/v1/no-such-route", {}, None, 1)
+        except (NotSent, Unanswered):
+            return False
+        return other.status == answer.status and bool(other.json)
 
     def _given_up(self, causes: dict[str, str], key: str | None) -> Exception:
         tried = "".join(f"\n  {place}: {why}" for place, why in causes.items())

@@ -37,10 +37,11 @@ class Unanswered(Exception):
 
 @dataclass(frozen=True)
 class Answer:
-    """`json` is empty unless the body is a JSON object."""
+    """`json` is empty unless the body is a JSON object. `named` is whether a header names the region."""
 
     status: int
     json: dict[str, Any]
+    named: bool
 
 
 def exchange(
@@ -56,9 +57,9 @@ def exchange(
         except (ConnectionError, ssl.SSLError):
             pass  # a server that refuses a body may say why before it has read all
         response = connection.getresponse()
-        answer = Answer(response.status, _object(response.read()))
+        answer = Answer(response.status, _object(response.read()), bool(response.getheader("Althing-Region")))
         # without a length, a connection that breaks looks like the body's end
-        if response.status < 300 and response.getheader("Althing-Region") and not answer.json:
+        if response.status < 300 and answer.named and not answer.json:
             raise Unanswered("the answer is cut short")
         return answer
     except (OSError, http.client.HTTPException) as error:

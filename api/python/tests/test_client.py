@@ -71,6 +71,14 @@ class LosesAnswers(BaseHTTPRequestHandler):
         http(US["api"] + self.path, self.rfile.read(int(self.headers["Content-Length"])), headers)
 
 
+class InMaintenance(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.wfile.write(b'HTTP/1.0 200 OK\r\n\r\n{"status": "maintenance"}')
+
+    do_GET = do_POST
+
+
 class ClientTest(unittest.TestCase):
     def setUp(self):
         self.client = althing.Client()
@@ -97,8 +105,14 @@ class ClientTest(unittest.TestCase):
         with self.assertRaises(althing.NotFound):
             self.client.register(self.model, "v2", CLASSIFIER, examples=EXAMPLES, lineage={"parent": "v1"})
 
-    def proxy(self):
-        server = HTTPServer(("127.0.0.1", 0), LosesAnswers)
+    def test_a_proxy_in_maintenance_is_not_taken_for_a_node(self):
+        proxy = self.proxy(InMaintenance)
+        self.assertRaises(althing.Unavailable, self.client_of(proxy).create_model, self.model)
+        self.client_of(proxy, US["api"]).create_model(self.model)
+        self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
+
+    def proxy(self, handler=LosesAnswers):
+        server = HTTPServer(("127.0.0.1", 0), handler)
         threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         self.addCleanup(server.server_close)
         self.addCleanup(server.shutdown)

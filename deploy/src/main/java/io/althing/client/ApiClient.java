@@ -319,7 +319,7 @@ public final class ApiClient {
                     ? new Sending(http, PAUSE).send(request, call)
                     : Http.send(http, request.timeout(call.deadline()).method(call.method(), call.publisher()).build(),
                             BodyHandlers.ofByteArray());
-            NoApiException.check(answer);
+            NoApiException.check(answer, http, URI.create(place.api() + NoApiException.NO_ROUTE));
             return new ApiResponse(place.region(), answer.statusCode(), answer.headers(), answer.body(), call.changes())
                     .whole();
         } catch (InterruptedException e) {

@@ -1,12 +1,19 @@
 package io.althing.client;
 
+import io.althing.web.Http;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.Set;
 
-/** The answer is a redirect, a web page, a blank 200 or a 404 of another server, which the API never sends: a proxy has answered, and no node took the request. */
+/** The answer is a redirect, a web page, a success at any path or a 404 of another server, which the API never sends: a proxy has answered, and no node took the request. */
 final class NoApiException extends IOException {
+    static final String NO_ROUTE = "/v1/no-such-route";
     private static final long serialVersionUID = 1L;
+    private static final Duration PROBE = Duration.ofSeconds(3);
     private static final int OK = 200;
     private static final int FIRST_REDIRECT = 300;
     private static final int NOT_MODIFIED = 304;
@@ -19,7 +26,34 @@ final class NoApiException extends IOException {
         super(what + "; write the API's own address into endpoints.json, or let the proxy pass requests on");
     }
 
-    static void check(HttpResponse<byte[]> answer) throws NoApiException {
+    /** A proxy may drop the node's header, so a success without it is doubted only if a route that does not exist has one too. */
+    static void check(HttpResponse<byte[]> answer, HttpClient http, URI noRoute)
+            throws NoApiException, InterruptedException {
+        check(answer);
+        if (answer.statusCode() < FIRST_REDIRECT && answer.uri().getPath().contains("/v1/")
+                && answer.headers().firstValue("Althing-Region").isEmpty()
+                && succeeds(http,
+                        HttpRequest
+                                .newBuilder(answer.request(), (name, value) -> name.equalsIgnoreCase("Authorization"))
+                                .uri(noRoute).expectContinue(false).timeout(PROBE).GET().build(),
+                        answer)) {
+            throw new NoApiException(
+                    "the answer is HTTP " + answer.statusCode() + " at any path, as of a proxy in maintenance");
+        }
+    }
+
+    private static boolean succeeds(HttpClient http, HttpRequest probe, HttpResponse<?> like)
+            throws InterruptedException {
+        try {
+            HttpResponse<Void> answer = Http.send(http, probe, HttpResponse.BodyHandlers.discarding());
+            return answer.statusCode() == like.statusCode()
+                    && answer.headers().firstValue("Content-Type").equals(like.headers().firstValue("Content-Type"));
+        } catch (IOException unanswered) {
+            return false;
+        }
+    }
+
+    private static void check(HttpResponse<byte[]> answer) throws NoApiException {
         checkBlank(answer, answer.body().length);
         int status = answer.statusCode();
         String type = answer.headers().firstValue("Content-Type").orElse("");

@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -321,5 +322,17 @@ class BehindProxiesTest {
 
         assertThat(run("backup", dir.resolve("backups").toString())).isEqualTo(ExitCode.REFUSED);
         assertThat(said.toString()).contains("only an admin may");
+    }
+
+    @Test
+    void its_maintenance_answer_is_not_taken_for_a_rollback() {
+        String rollback = "POST /v1/models/digits/rollback";
+        Stream.of(QUORUM, rollback, FakeRegion.NO_ROUTE)
+                .forEach(line -> us.answer(line, 200, "{\"status\": \"maintenance\"}"));
+        eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}");
+
+        assertThat(run("rollback", "digits", "--reason=wrong", "--via=us-east")).isEqualTo(ExitCode.UNREACHABLE);
+        assertThat(run("rollback", "digits", "--reason=wrong")).isZero();
+        assertThat(eu.asked).anyMatch(asked -> asked.line().equals(rollback));
     }
 }

@@ -25,6 +25,8 @@ final class FakeRegion implements AutoCloseable {
     static final String UNTYPED = "of a proxy";
     /** Neither a body nor a content type. */
     static final String BLANK = "blank";
+    /** What a client asks since this region does not name itself; not remembered unless it has an answer. */
+    static final String NO_ROUTE = "GET /v1/no-such-route";
     private static final int KEPT = 1 << 16;
 
     private final HttpServer server;
@@ -84,6 +86,10 @@ final class FakeRegion implements AutoCloseable {
             return;
         }
         try (exchange) {
+            if (line.equals(NO_ROUTE) && !replies.containsKey(line)) {
+                exchange.sendResponseHeaders(404, -1);
+                return;
+            }
             String body = new String(exchange.getRequestBody().readNBytes(KEPT), StandardCharsets.UTF_8);
             exchange.getRequestBody().skip(Long.MAX_VALUE);
             asked.add(new Asked(line, header(exchange, "Idempotency-Key"), header(exchange, "If-Match"),

@@ -51,6 +51,7 @@ class StoppedTargetRunTest {
             exchange.getRequestBody().readAllBytes();
             byte[] body = "{\"ready\": true, \"items\": []}".getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
+            exchange.getResponseHeaders().set("Althing-Region", "a");
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
