@@ -19,7 +19,7 @@ public record MetricColumns(List<String> names, boolean more) {
     private static final int MOST = 5;
     private static final int DIGITS = 5;
     private static final int LONGEST_TEXT = 12;
-    private static final Pattern OF_ONE_CLASS = Pattern.compile("[-_./ ]\\d+($|[-_./ ])");
+    private static final Pattern COUNTER = Pattern.compile("\\d+");
     private static final Pattern HELD_OUT = Pattern
             .compile("(?i)(^|[-_./ ])(e?val|valid(ation)?|test|holdout)($|[-_./ ])");
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,20}(\\.\\d{0,40})?([eE][-+]?\\d{1,3})?");
@@ -31,7 +31,9 @@ public record MetricColumns(List<String> names, boolean more) {
     /** @param all the name of each metric of each version */
     static MetricColumns of(Stream<String> all) {
         Map<String, Long> counts = all.collect(Collectors.groupingBy(name -> name, Collectors.counting()));
-        Comparator<String> order = Comparator.comparing((String name) -> OF_ONE_CLASS.matcher(name).find())
+        Map<String, Long> families = counts.keySet().stream()
+                .collect(Collectors.groupingBy(MetricColumns::family, Collectors.counting()));
+        Comparator<String> order = Comparator.comparing((String name) -> families.getOrDefault(family(name), 0L) > MOST)
                 .thenComparing(name -> -counts.getOrDefault(name, 0L))
                 .thenComparing(name -> !HELD_OUT.matcher(name).find())
                 .thenComparing(String::length).thenComparing(Comparator.naturalOrder());
@@ -39,13 +41,19 @@ public record MetricColumns(List<String> names, boolean more) {
                 counts.size() > MOST);
     }
 
-    /** A value that fits into a column. A number keeps all digits before its point. */
+    /** The same for the metrics of all classes or epochs. */
+    private static String family(String name) {
+        return COUNTER.matcher(name).replaceAll("0");
+    }
+
+    /** A value that fits into a column. A number keeps the digits before its point if they fit. */
     public static String brief(String value) {
         if (!NUMBER.matcher(value).matches()) {
             return Pairs.brief(value, LONGEST_TEXT);
         }
         var exact = new BigDecimal(value);
-        BigDecimal rounded = exact.round(new MathContext(Math.max(DIGITS, exact.precision() - exact.scale())));
+        int whole = exact.precision() - exact.scale();
+        BigDecimal rounded = exact.round(new MathContext(whole > LONGEST_TEXT ? DIGITS : Math.max(DIGITS, whole)));
         return rounded.precision() == exact.precision() ? value : rounded.toString();
     }
 }

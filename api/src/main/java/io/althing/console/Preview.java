@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.page.Words;
 import io.althing.registry.Actor;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
@@ -175,7 +176,7 @@ record Preview(RegistryState state, Actor reader) {
             return frozen.isEmpty()
                     ? ""
                     : freeze.by() + " has frozen rollouts in " + frozen + " (" + freeze.reason()
-                            + "); the overview says until when. ";
+                            + ") until " + Words.time(freeze.until()) + " UTC. ";
         }).collect(Collectors.joining()) + endedByNext(model);
     }
 

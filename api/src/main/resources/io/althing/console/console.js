@@ -149,9 +149,11 @@ async function show() {
 // A dialog covers the bands, and keeps its old text when the node is back.
 function warnInDialog() {
   const old = dialog.querySelector('#ask-old');
-  const band = (silence.hidden ? content.querySelector('#cut-off') : silence).textContent.trim();
+  const band = (silence.hidden ? content.querySelector('#cut-off') : silence).textContent.trim().replace(/ for at least .*?\. /, '. ');
   old.hidden = !band && (old.hidden || !dialog.open);
-  old.textContent = band || 'This dialog may describe an earlier state. Close it to see the present one.';
+  const words = band || 'This dialog may describe an earlier state. Close it to see the present one.';
+  // screen readers say each change
+  if (old.textContent !== words) old.textContent = words;
 }
 
 localize(content);
@@ -257,10 +259,13 @@ const buttonNow = async (selector, patience) => (await pageNow(patience))?.query
 async function unseenEnd({dataset: {post}}, body) {
   if (post !== '/v1/rollouts' && JSON.parse(body).meaning !== 'approve') return undefined;
   const request = sent;
-  const button = await buttonNow(`[data-post="${post}"]`, PATIENCE);
+  const page = await pageNow(PATIENCE);
+  const what = dialog.querySelector('#ask-what');
+  const doubt = 'This node did not say whether a freeze, a monitoring or a watch has begun or ended meanwhile.';
+  if (!page) return what.textContent.includes(doubt) ? undefined : doubt;
+  const button = page.querySelector(`[data-post="${post}"]`)?.dataset;
   const ends = button?.ends?.trim() ?? '';
   if (!button || sent !== request || ends === shownEnds) return undefined;
-  const what = dialog.querySelector('#ask-what');
   what.textContent = what.textContent.replace(NO_FREEZE, '').replace(shownEnds, '');
   shownEnds = ends;
   return ends || NO_FREEZE;

@@ -187,4 +187,18 @@ class RollOutDialogTest {
         browser.value(CONFIRM);
         browser.await("window.approved");
     }
+
+    @Test
+    void an_approval_asks_once_more_if_the_node_says_nothing_of_freezes() throws Exception {
+        browser.value(
+                """
+                        window.fetch = async (to, how) => how.cache ? Response.error() : new Promise(() => window.approved ||= how.body);
+                        ask.close();
+                        content.insertAdjacentHTML('beforeend', `<button id="yes" data-post="/approve" data-body='{"meaning":"approve"}'>`);
+                        yes.click()""");
+        browser.value(CONFIRM);
+        browser.await("ask.innerText.includes('did not say whether a freeze') && !window.approved");
+        browser.value(CONFIRM);
+        browser.await("window.approved");
+    }
 }
