@@ -110,7 +110,7 @@ class Api:
                     causes[place] = str(error)
                     unknown = worth_repeating = True
                     continue
-                if answer.status < 300 and answer.json and (answer.named or not self._answers_any_path(api, answer)):
+                if answer.status < 300 and answer.json and (answer.named or not self._in_maintenance(api, answer)):
                     self.region = region
                     return answer.json
                 by_node = str(answer.json.get("type")).startswith(_PROBLEMS)
@@ -126,8 +126,10 @@ class Api:
                 raise self._given_up(causes, key if unknown else None)
             time.sleep(_PAUSE_SECONDS)
 
-    def _answers_any_path(self, api: str, answer: Answer) -> bool:
-        """A proxy in maintenance does, unlike one that only drops the node's header."""
+    def _in_maintenance(self, api: str, answer: Answer) -> bool:
+        """Such a proxy sends a notice or answers any path, unlike one that only drops the node's header."""
+        if set(answer.json) <= {"status", "message", "error", "code", "ok", "maintenance"}:
+            return True
         try:
             other = self._ask("GET", api.rstrip("/") + "/v1/no-such-route", {}, None, 1)
         except (NotSent, Unanswered):

@@ -59,7 +59,7 @@ def exchange(
         response = connection.getresponse()
         answer = Answer(response.status, _object(response.read()), bool(response.getheader("Althing-Region")))
         # without a length, a connection that breaks looks like the body's end
-        if response.status < 300 and answer.named and not answer.json:
+        if response.status < 300 and (answer.named or "json" in response.getheader("Content-Type", "")) and not answer.json:
             raise Unanswered("the answer is cut short")
         return answer
     except (OSError, http.client.HTTPException) as error:

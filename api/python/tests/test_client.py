@@ -74,7 +74,7 @@ class LosesAnswers(BaseHTTPRequestHandler):
 class InMaintenance(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        self.wfile.write(b'HTTP/1.0 200 OK\r\n\r\n{"status": "maintenance"}')
+        self.wfile.write(b'HTTP/1.0 200 OK\r\n\r\n{"back": "soon"}')
 
     do_GET = do_POST
 

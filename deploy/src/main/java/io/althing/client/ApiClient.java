@@ -319,7 +319,7 @@ public final class ApiClient {
                     ? new Sending(http, PAUSE).send(request, call)
                     : Http.send(http, request.timeout(call.deadline()).method(call.method(), call.publisher()).build(),
                             BodyHandlers.ofByteArray());
-            NoApiException.check(answer, http, URI.create(place.api() + NoApiException.NO_ROUTE));
+            NoApiException.check(answer, http, place.api());
             return new ApiResponse(place.region(), answer.statusCode(), answer.headers(), answer.body(), call.changes())
                     .whole();
         } catch (InterruptedException e) {
@@ -350,7 +350,7 @@ public final class ApiClient {
             token.ifPresent(secret -> request.header("Authorization", bearer(secret)));
             try {
                 HttpResponse<Void> answer = into.send(http, request.build());
-                NoApiException.checkBlank(answer, into.received());
+                NoApiException.checkDownload(answer, into.received(), http, place.api());
                 String type = answer.headers().firstValue("Content-Type").orElse("");
                 boolean page = type.startsWith("text/html");
                 boolean given = Download.isFile(answer.statusCode(), answer.headers());

@@ -11,7 +11,7 @@ import java.util.Set;
 
 /** The answer is a redirect, a web page, a success at any path or a 404 of another server, which the API never sends: a proxy has answered, and no node took the request. */
 final class NoApiException extends IOException {
-    static final String NO_ROUTE = "/v1/no-such-route";
+    private static final String NO_ROUTE = "/v1/no-such-route";
     private static final long serialVersionUID = 1L;
     private static final Duration PROBE = Duration.ofSeconds(3);
     private static final int OK = 200;
@@ -21,21 +21,49 @@ final class NoApiException extends IOException {
     private static final int NOT_FOUND = 404;
     private static final Set<Integer> SIGN_IN = Set.of(401, 403);
     private static final Set<String> OF_GATEWAYS = Set.of("message", "error", "errors", "fault");
+    private static final Set<String> OF_NOTICES = Set.of("status", "message", "error", "code", "ok", "maintenance");
 
     private NoApiException(String what) {
         super(what + "; write the API's own address into endpoints.json, or let the proxy pass requests on");
     }
 
-    /** A proxy may drop the node's header, so a success without it is doubted only if a route that does not exist has one too. */
-    static void check(HttpResponse<byte[]> answer, HttpClient http, URI noRoute)
+    static void check(HttpResponse<byte[]> answer, HttpClient http, URI api)
             throws NoApiException, InterruptedException {
         check(answer);
-        if (answer.statusCode() < FIRST_REDIRECT && answer.uri().getPath().contains("/v1/")
-                && answer.headers().firstValue("Althing-Region").isEmpty()
+        if (unnamedSuccess(answer) && isNotice(answer.body())) {
+            throw new NoApiException("the answer is a notice of another server, as of a proxy in maintenance");
+        }
+        checkAnyPath(answer, http, api);
+    }
+
+    private static boolean unnamedSuccess(HttpResponse<?> answer) {
+        return answer.statusCode() < FIRST_REDIRECT && answer.uri().getPath().contains("/v1/")
+                && answer.headers().firstValue("Althing-Region").isEmpty();
+    }
+
+    private static boolean isNotice(byte[] body) {
+        try {
+            var fields = JsonNodes.mapper().readTree(body).properties();
+            return !fields.isEmpty() && fields.stream().allMatch(field -> OF_NOTICES.contains(field.getKey()));
+        } catch (IOException notJson) {
+            return false;
+        }
+    }
+
+    static void checkDownload(HttpResponse<?> answer, long length, HttpClient http, URI api)
+            throws NoApiException, InterruptedException {
+        checkBlank(answer, length);
+        checkAnyPath(answer, http, api);
+    }
+
+    /** A proxy may drop the node's header, so a success without it is doubted only if a route that does not exist has one too. */
+    private static void checkAnyPath(HttpResponse<?> answer, HttpClient http, URI api)
+            throws NoApiException, InterruptedException {
+        if (unnamedSuccess(answer)
                 && succeeds(http,
                         HttpRequest
                                 .newBuilder(answer.request(), (name, value) -> name.equalsIgnoreCase("Authorization"))
-                                .uri(noRoute).expectContinue(false).timeout(PROBE).GET().build(),
+                                .uri(URI.create(api + NO_ROUTE)).expectContinue(false).timeout(PROBE).GET().build(),
                         answer)) {
             throw new NoApiException(
                     "the answer is HTTP " + answer.statusCode() + " at any path, as of a proxy in maintenance");
@@ -78,7 +106,7 @@ final class NoApiException extends IOException {
     }
 
     /** Some proxies answer so where none of their routes matches. */
-    static void checkBlank(HttpResponse<?> answer, long length) throws NoApiException {
+    private static void checkBlank(HttpResponse<?> answer, long length) throws NoApiException {
         if (answer.statusCode() == OK && length == 0 && answer.headers().firstValue("Content-Type").isEmpty()
                 && answer.headers().firstValue("Althing-Region").isEmpty()) {
             throw new NoApiException("the answer is blank (HTTP 200), as of a proxy that has no route to its node");

@@ -328,11 +328,28 @@ class BehindProxiesTest {
     void its_maintenance_answer_is_not_taken_for_a_rollback() {
         String rollback = "POST /v1/models/digits/rollback";
         Stream.of(QUORUM, rollback, FakeRegion.NO_ROUTE)
-                .forEach(line -> us.answer(line, 200, "{\"status\": \"maintenance\"}"));
+                .forEach(line -> us.answer(line, 200, "{\"back\": \"soon\"}"));
         eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}");
 
         assertThat(run("rollback", "digits", "--reason=wrong", "--via=us-east")).isEqualTo(ExitCode.UNREACHABLE);
         assertThat(run("rollback", "digits", "--reason=wrong")).isZero();
         assertThat(eu.asked).anyMatch(asked -> asked.line().equals(rollback));
+    }
+
+    @Test
+    void its_maintenance_answer_to_writes_alone_is_not_taken_for_a_rollback() {
+        us.answer(QUORUM, 200, "{}").answer("POST /v1/models/digits/rollback", 200, "{\"status\": \"maintenance\"}");
+
+        assertThat(run("rollback", "digits", "--reason=wrong", "--via=us-east")).isEqualTo(ExitCode.UNREACHABLE);
+    }
+
+    @Test
+    void its_maintenance_answer_is_not_taken_for_a_backups_state() {
+        us.answer("GET /v1/state", 200, "back soon").answer(FakeRegion.NO_ROUTE, 200, "back soon");
+        eu.answer("GET /v1/state", 200, "state");
+
+        ApiClient.of(endpoints, Optional.empty()).fetch("/v1/state", dir.resolve("state"), 0);
+
+        assertThat(dir.resolve("state")).hasContent("state");
     }
 }

@@ -118,7 +118,7 @@ class UpCommandTest {
             throws IOException {
         try (var region = new FakeRegion("us-east")) {
             region.answer(ROLLOUTS, 200, "{\"items\": [{\"id\": \"R\", \"state\": \"awaiting-approval\"}]}")
-                    .answer("POST /v1/rollouts/R/approve", status, "{\"status\": " + status + "}");
+                    .answer("POST /v1/rollouts/R/approve", status, "{\"id\": \"R\", \"status\": " + status + "}");
 
             assertThat(Rollouts.first(client(region), client(region))).hasValue("R");
             assertThat(region.asked).extracting(FakeRegion.Asked::line).contains("POST /v1/rollouts/R/approve");
