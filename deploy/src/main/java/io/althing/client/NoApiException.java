@@ -23,15 +23,23 @@ final class NoApiException extends IOException {
     private static final Set<String> OF_GATEWAYS = Set.of("message", "error", "errors", "fault");
     private static final Set<String> OF_NOTICES = Set.of("status", "message", "error", "code", "ok", "maintenance");
 
+    /** Whether the proxy has made up a success. */
+    final boolean maintenance;
+
     private NoApiException(String what) {
+        this(what, false);
+    }
+
+    private NoApiException(String what, boolean maintenance) {
         super(what + "; write the API's own address into endpoints.json, or let the proxy pass requests on");
+        this.maintenance = maintenance;
     }
 
     static void check(HttpResponse<byte[]> answer, HttpClient http, URI api)
             throws NoApiException, InterruptedException {
         check(answer);
         if (unnamedSuccess(answer) && isNotice(answer.body())) {
-            throw new NoApiException("the answer is a notice of another server, as of a proxy in maintenance");
+            throw new NoApiException("the answer is a notice of another server, as of a proxy in maintenance", true);
         }
         checkAnyPath(answer, http, api);
     }
@@ -66,7 +74,7 @@ final class NoApiException extends IOException {
                                 .uri(URI.create(api + NO_ROUTE)).expectContinue(false).timeout(PROBE).GET().build(),
                         answer)) {
             throw new NoApiException(
-                    "the answer is HTTP " + answer.statusCode() + " at any path, as of a proxy in maintenance");
+                    "the answer is HTTP " + answer.statusCode() + " at any path, as of a proxy in maintenance", true);
         }
     }
 

@@ -5,6 +5,7 @@ import io.althing.audit.HttpTiles;
 import io.althing.audit.Tile;
 import io.althing.audit.TileSource;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,11 @@ record RegionTiles(TileSource files, ApiClient client, ApiClient.Place place) im
     @Override
     public Optional<byte[]> checkpoint() throws IOException {
         try {
-            return confirmed(files.checkpoint(), "checkpoint");
+            Optional<byte[]> checkpoint = confirmed(files.checkpoint(), "checkpoint");
+            if (checkpoint.filter(text -> !new String(text, StandardCharsets.UTF_8).contains("\n\n— ")).isPresent()) {
+                requireNoMaintenance();
+            }
+            return checkpoint;
         } catch (HttpTiles.ErrorAnswer e) {
             boolean byNode = e.status() == UNAVAILABLE && e.headers().firstValue("Althing-Region").isPresent();
             return Optional.of((byNode ? checkpointOnceKeyIsRead() : Optional.<byte[]>empty()).orElseThrow(() -> e));
@@ -55,5 +60,16 @@ record RegionTiles(TileSource files, ApiClient client, ApiClient.Place place) im
             throw new IOException(place.api() + "/audit/" + path + " answered " + again.status());
         }
         return Optional.of(again).filter(ApiResponse::ok).map(ApiResponse::body);
+    }
+
+    /** A checkpoint without a signature stays evidence, unless a proxy is shown to answer in the node's place. */
+    private void requireNoMaintenance() throws NoApiException {
+        try {
+            client.exchange(place, ApiRequest.get("/v1/regions?consistency=local"));
+        } catch (IOException e) {
+            if (e instanceof NoApiException proxy && proxy.maintenance) {
+                throw proxy;
+            }
+        }
     }
 }

@@ -367,4 +367,14 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
         assertThat(said.toString()).contains("--since must be before --until");
         assertThat(home.resolve("report.html")).doesNotExist();
     }
+
+    @Test
+    void a_proxy_in_maintenance_raises_no_alarm() throws IOException {
+        Site site = region("us-east", entries(2, "digits"));
+        byte[] notice = "back soon".getBytes(StandardCharsets.UTF_8);
+        answer(site, "/v1/", 200, notice);
+        answer(site, "/audit/checkpoint", 200, notice);
+
+        assertThat(audit("verify")).as(said.toString()).isEqualTo(ExitCode.UNREACHABLE);
+    }
 }
