@@ -7,16 +7,13 @@ import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
-import io.althing.codec.RecordJson;
 import io.althing.policy.RolloutPreview;
-import io.althing.registry.Freeze;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.ActivePolicies;
 import io.althing.registry.rules.ModelPolicies;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
@@ -26,12 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds out on what a rollout of a version depends now. */
 record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, VersionId version, Consumer<String> warn) {
-    private static final RecordJson JSON = new RecordJson();
     private static final int MISSING = 404;
 
     /**
@@ -142,14 +137,11 @@ record PolicyPreview(ApiClient client, boolean oneRegion, ModelName model, Versi
             // a node of an earlier build has no freezes
             return;
         }
-        ModelName main = SegmentCommands.mainModel(client, model);
+        var freezes = ModelFreezes.of(client, model);
         for (JsonNode item : answer.orThrow().json().path("items")) {
-            Freeze freeze = JSON.read(Freeze.class, item.toString().getBytes(StandardCharsets.UTF_8),
-                    RecordJson.Reading.TOLERANT);
-            Predicate<Region> frozen = region -> freeze.covers(model, region) || freeze.covers(main, region);
-            if (monitoring.stream().anyMatch(frozen)) {
+            if (freezes.holds(item, monitoring)) {
                 warn.accept("a monitoring is frozen, so this rollout is refused during " + FreezeCommand.line(item));
-            } else if (lacking.stream().anyMatch(frozen)) {
+            } else if (freezes.holds(item, lacking)) {
                 warn.accept("the times leave out " + FreezeCommand.line(item));
             }
         }

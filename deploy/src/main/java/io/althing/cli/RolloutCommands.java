@@ -119,6 +119,9 @@ final class RolloutCommands {
 
     /** A frozen rollout is "running", too. The wait of a failing monitoring names its freeze. */
     private static void warnOfFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
+        if (Views.text(rollout, "state").equals("awaiting-approval")) {
+            warnOfLaterFreeze(cluster, client, rollout);
+        }
         if (!Set.of("running", "monitoring").contains(Views.text(rollout, "state"))) {
             return;
         }
@@ -130,6 +133,19 @@ final class RolloutCommands {
                     .distinct().forEach(cluster::progress);
         } catch (UserError unanswered) {
             // the change is made, and `rollout show` names the freeze
+        }
+    }
+
+    private static void warnOfLaterFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
+        List<Region> scope = rollout.path("scope").valueStream().map(region -> new Region(region.asText())).toList();
+        try {
+            var freezes = ModelFreezes.of(client, new ModelName(Views.text(rollout, "model")));
+            client.need(ApiRequest.get(FreezeCommand.PATH).briefly()).json().path("items").valueStream()
+                    .filter(freeze -> freezes.holds(freeze, scope))
+                    .forEach(freeze -> cluster
+                            .progress("warning: an approval does not override " + FreezeCommand.line(freeze)));
+        } catch (UserError unanswered) {
+            // the approval names the freeze, too
         }
     }
 

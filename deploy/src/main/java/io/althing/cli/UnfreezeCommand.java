@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.Actor;
@@ -30,7 +31,7 @@ final class UnfreezeCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(paramLabel = "FREEZE", arity = "0..1", description = "its id; without it the only one, whoever began it")
+    @Parameters(paramLabel = "FREEZE", arity = "0..1", description = "its id; without it the only one, or the only one for --models, whoever began it")
     private Optional<FreezeId> freeze = Optional.empty();
 
     @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only for these, as for an urgent fix; the other models stay frozen, but for segments that are frozen only with these")
@@ -43,7 +44,7 @@ final class UnfreezeCommand implements Callable<Integer> {
     public Integer call() {
         List<String> names = FreezeCommand.names(spec, "--models", models);
         ApiClient client = cluster.client("operator");
-        Optional<JsonNode> unnamed = freeze.isPresent() ? Optional.empty() : only(client);
+        Optional<JsonNode> unnamed = freeze.isPresent() ? Optional.empty() : only(client, names);
         Optional<String> id = freeze.map(FreezeId::value).or(() -> unnamed.map(found -> Views.text(found, "id")));
         if (id.isEmpty()) {
             return cluster.print(remaining(client), (json, out) -> out.println("no freezes"));
@@ -53,7 +54,7 @@ final class UnfreezeCommand implements Callable<Integer> {
         names.forEach(body.withArray("models")::add);
         JsonNode left = client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
                 .withKey(UUID.randomUUID().toString())).json();
-        unnamed.ifPresent(found -> cluster.progress("the only one was " + FreezeCommand.line(found)));
+        unnamed.ifPresent(found -> cluster.progress("this was " + FreezeCommand.line(found)));
         String lifted = "freeze " + id.get() + " is lifted"
                 + (names.isEmpty() ? "" : " for " + String.join(", ", names))
                 + (segments.isEmpty() ? "" : ", and with that for the segments " + String.join(", ", segments));
@@ -80,12 +81,29 @@ final class UnfreezeCommand implements Callable<Integer> {
         return client.need(ApiRequest.get(FreezeCommand.PATH + "?consistency=linearizable")).json();
     }
 
-    private static Optional<JsonNode> only(ApiClient client) {
+    private static Optional<JsonNode> only(ApiClient client, List<String> models) {
         List<JsonNode> all = remaining(client).path("items").valueStream().toList();
+        if (all.size() > 1 && models.stream().noneMatch(name -> name.endsWith("*"))) {
+            List<ModelFreezes> wanted = models.stream().map(name -> ModelFreezes.of(client, named(name))).toList();
+            List<JsonNode> theirs = all.stream().filter(each -> wanted.stream().anyMatch(model -> model.holds(each)))
+                    .toList();
+            if (theirs.size() == 1) {
+                return Optional.of(theirs.getFirst());
+            }
+        }
         if (all.size() > 1) {
-            throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID`:\n"
+            throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID"
+                    + (models.isEmpty() ? "" : " --models '" + String.join(",", models) + "'") + "`:\n"
                     + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
         }
         return all.stream().findFirst();
+    }
+
+    private static ModelName named(String name) {
+        try {
+            return new ModelName(name);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(ExitCode.USAGE, "--models: " + e.getMessage(), e);
+        }
     }
 }

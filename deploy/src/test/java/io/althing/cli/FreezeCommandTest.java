@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 class FreezeCommandTest {
     private static final String ID = "01JAAAAAAAAAAAAAAAAAAAAA01";
     private static final String FREEZE = """
-            {"id": "%s", "until": "2030-01-07T08:00:00Z", "regions": ["eu"], "by": "olga", "reason": "sale"}"""
+            {"id": "%s", "until": "2030-01-07T08:00:00Z", "regions": ["eu"], "by": "olga", "reason": "sale",
+             "since": "2030-01-01T08:00:00Z", "revision": 3}"""
             .formatted(ID);
 
     @AutoClose
@@ -82,5 +83,31 @@ class FreezeCommandTest {
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list());
         assertThat(run("unfreeze")).isZero();
         assertThat(told.toString()).contains("all models in eu", "by olga: sale", "no freeze remains");
+    }
+
+    @Test
+    void the_only_freeze_of_a_model_needs_no_id() {
+        String other = FREEZE.replace("AA01", "AA02").replace("}", ", \"except\": [\"iris\"]}");
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(other, FREEZE))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list(other));
+
+        assertThat(run("unfreeze", "--models=fraud")).isEqualTo(2);
+        assertThat(run("unfreeze", "--models=iris")).isZero();
+        assertThat(told.toString()).contains("althing unfreeze ID --models 'fraud'", ID + " is lifted for iris");
+    }
+
+    @Test
+    void a_request_that_awaits_approval_names_only_the_freezes_that_would_hold_it() {
+        String ofMain = FREEZE.replace("}", ", \"models\": [\"iris\"]}");
+        region.answer("GET /v1/freezes", 200,
+                list(ofMain, ofMain.replace("AA01", "AA02").replace("}", ", \"except\": [\"iris.a\"]}"),
+                        ofMain.replace("AA01", "AA03").replace("eu", "ap")))
+                .answer("GET /v1/models/iris/segments/a", 200, "{\"model\": \"iris\"}")
+                .answer("POST /v1/rollouts", 201,
+                        """
+                                {"id": "01JBBBBBBBBBBBBBBBBBBBBBBB", "model": "iris.a", "version": "v2", "state": "awaiting-approval", "scope": ["eu"]}""");
+
+        assertThat(run("rollout", "start", "iris.a", "v2")).isZero();
+        assertThat(told.toString()).contains("does not override freeze " + ID).doesNotContain("AA02", "AA03");
     }
 }

@@ -26,15 +26,28 @@ public record Freeze(FreezeId id, Instant since, Instant until, List<Region> reg
 
     /** Whether it is for the model in the region. */
     public boolean covers(ModelName model, Region region) {
-        var scope = new Actor.Limits(models, regions);
-        return scope.include(model) && scope.include(List.of(region))
-                && !liftedFor(model);
+        return covers(model) && isIn(region);
+    }
+
+    public boolean isIn(Region region) {
+        return regions.isEmpty() || regions.contains(region);
     }
 
     /** Like {@link #covers}, but a segment is also frozen with its main model. */
     public boolean holds(RegistryState state, ModelName model, Region region) {
-        return covers(model, region) || (covers(Segment.mainModel(state, model), region)
-                && !(FeatureLevel.agreed(state) >= FeatureLevel.SEGMENT_RULES && liftedFor(model)));
+        ModelName main = Segment.mainModel(state, model);
+        return isIn(region) && (FeatureLevel.agreed(state) >= FeatureLevel.SEGMENT_RULES
+                ? holds(model, main)
+                : covers(model) || covers(main));
+    }
+
+    /** @param main the model itself, unless it is a segment's */
+    public boolean holds(ModelName model, ModelName main) {
+        return covers(model) || (covers(main) && !liftedFor(model));
+    }
+
+    private boolean covers(ModelName model) {
+        return new Actor.Limits(models, List.of()).include(model) && !liftedFor(model);
     }
 
     private boolean liftedFor(ModelName model) {

@@ -159,18 +159,18 @@ final class Freezes {
     static Optional<Freeze> holding(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
         boolean moves = part.compares() || (part.open() && !part.previous().equals(Optional.of(rollout.version())));
         return moves
-                ? Freeze.active(state, at).stream().filter(freeze -> !covered(state, freeze, rollout, part).isEmpty())
+                ? Freeze.active(state, at).stream()
+                        .filter(freeze -> freeze.holds(state, rollout.model(), part.region()))
                         .max(Comparator.comparing(Freeze::until))
                 : Optional.empty();
     }
 
-    /** The models for which the freeze must be lifted. A segment is also frozen with its main model. */
+    /** The models for which a freeze that holds the rollout must be lifted. */
     private static List<String> covered(RegistryState state, Freeze freeze, Rollout rollout, RegionRollout part) {
-        List<String> frozen = Stream.of(Segment.mainModel(state, rollout.model()), rollout.model()).distinct()
-                .filter(model -> freeze.covers(model, part.region())).map(ModelName::value).toList();
-        return frozen.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.SEGMENT_RULES
-                ? frozen
-                : Stream.of(rollout.model().value()).filter(own -> !among(own, freeze.except())).toList();
+        return FeatureLevel.agreed(state) >= FeatureLevel.SEGMENT_RULES
+                ? List.of(rollout.model().value())
+                : Stream.of(Segment.mainModel(state, rollout.model()), rollout.model()).distinct()
+                        .filter(model -> freeze.covers(model, part.region())).map(ModelName::value).toList();
     }
 
     static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
