@@ -12,6 +12,8 @@ from ._http import NotSent, Unanswered, exchange
 
 _SECONDS = 30
 _LARGEST = 16 << 20
+# The agent's only 503. A proxy's may come after it has passed the labels on.
+_NO_ROOM = "the bodies of other requests"
 
 
 def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | None) -> dict[str, int]:
@@ -36,7 +38,7 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
         return answer.json
     said = answer.json.get("error")
     why = f"{url} answers HTTP {answer.status}: {said or 'is this the operations port of an agent?'}"
-    if answer.status == 503 and said:
+    if answer.status == 503 and str(said).startswith(_NO_ROOM):
         raise Unavailable(f"{why}; no label was taken, try again")
     if answer.status >= 500 or answer.status == 202:
         raise _unknown(url, f"HTTP {answer.status}")

@@ -74,11 +74,17 @@ def texts(values: Mapping[str, Any]) -> dict[str, str]:
 
 def metrics(values: Mapping[str, Any]) -> dict[str, str]:
     """With an array of one number as that number, since searches compare only numbers."""
-    found = texts({name: _single(_builtin(value)) for name, value in dict(values).items()})
+    found = texts({name: _single(_builtin(_element(value))) for name, value in dict(values).items()})
     others = [name for name, text in found.items() if not _NUMBER.fullmatch(text)]
     if others:
         warnings.warn(f"searches cannot compare the metrics {others}; give one finite number for each", stacklevel=3)
     return found
+
+
+def _element(value: Any) -> Any:
+    """The only cell of a pandas Series or table, in its own precision."""
+    shape = value.shape if hasattr(value, "iloc") else None
+    return value.iloc[0] if shape == (1,) else value.iloc[0, 0] if shape == (1, 1) else value
 
 
 def _single(value: Any) -> Any:

@@ -79,6 +79,12 @@ class InMaintenance(BaseHTTPRequestHandler):
     do_GET = do_POST
 
 
+class GivesUp(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.wfile.write(b'HTTP/1.0 503 Busy\r\n\r\n{"error": "upstream reset"}')
+
+
 class ClientTest(unittest.TestCase):
     def setUp(self):
         self.client = althing.Client()
@@ -110,6 +116,9 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.Unavailable, self.client_of(proxy).create_model, self.model)
         self.client_of(proxy, US["api"]).create_model(self.model)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
+
+    def test_labels_may_have_passed_a_proxy_that_gives_up(self):
+        self.assertRaises(althing.OutcomeUnknown, self.client.send_labels, self.model, {"r1": 1}, to=self.proxy(GivesUp), token="t")
 
     def proxy(self, handler=LosesAnswers):
         server = HTTPServer(("127.0.0.1", 0), handler)
