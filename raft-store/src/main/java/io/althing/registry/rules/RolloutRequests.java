@@ -209,7 +209,8 @@ final class RolloutRequests {
 
     /** Why no further rollout may run now; those that wait for approval change nothing yet. */
     static Optional<Outcome> tooMany(DecisionContext context) {
-        long running = context.state().range(Table.ACTIVE_ROLLOUTS, "", Optional.empty(), 1000).stream()
+        int read = context.follows(FeatureLevel.MANY_REQUESTS) ? Integer.MAX_VALUE : 1000;
+        long running = context.state().range(Table.ACTIVE_ROLLOUTS, "", Optional.empty(), read).stream()
                 .filter(row -> !context.follows(FeatureLevel.RULES)
                         || context.state().get(Table.ROLLOUTS, row.value().rollout().value())
                                 .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).isEmpty())
