@@ -30,7 +30,7 @@ public record Figures(String region, String verdict, String reason, List<Metric>
      * Both versions' figures for one metric.
      *
      * @param difference for rates how much worse the canary does, for means how much more it has, for quantiles its multiple
-     * @param range in which the truth lies with 95 % certainty, at every check together
+     * @param range an approximate 95 % confidence sequence
      * @param decides whether harm here makes the region roll back by itself
      */
     public record Metric(String name, Arm canary, Arm stable, String difference, String range, boolean decides) {}

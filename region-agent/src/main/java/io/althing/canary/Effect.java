@@ -15,10 +15,6 @@ public record Effect(long estimate, long low, long high) {
 
     private static final double SCALE = 1e9;
 
-    static Effect of(double estimate, double halfWidth) {
-        return between(estimate, estimate - halfWidth, estimate + halfWidth);
-    }
-
     static Effect between(double estimate, double low, double high) {
         return new Effect(Math.round(estimate * SCALE), Math.round(low * SCALE), Math.round(high * SCALE));
     }

@@ -12,6 +12,7 @@ import org.apache.commons.math3.special.Erf;
 final class EffectSize {
 
     private static final double ALPHA = 0.05;
+    private static final int ROUNDS = 8;
 
     private double weightSum;
     private double differenceSum;
@@ -34,18 +35,40 @@ final class EffectSize {
      * @param planned
      *            the difference the interval is to be narrowest for, in grid units
      */
-    Optional<Effect> effect(Cells totals, Scale scale, double planned) {
+    Optional<Effect> effect(Cells totals, Scale scale, double planned, HarmDirection bad) {
         if (weightSum == 0) {
             return Optional.empty();
         }
         double estimate = differenceSum / weightSum;
-        double information = 1 / variance(totals, scale);
+        double better = halfWidth(variance(totals, scale), planned);
+        double worse = scale instanceof Scale.Binary ? towardsHarm(totals, scale, planned, bad) : better;
+        boolean up = bad == HarmDirection.INCREASE;
+        double unit = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
+        return Optional.of(Effect.between(estimate * unit, estimate * unit - (up ? better : worse) * unit,
+                estimate * unit + (up ? worse : better) * unit));
+    }
+
+    /** Before its first failures a rate has next to no variance. As in Wilson's interval, the worse end has that of the canary's rate at this end. */
+    private double towardsHarm(Cells totals, Scale scale, double planned, HarmDirection bad) {
+        double seen = variance(totals, Arm.CANARY, scale);
+        double whole = variance(totals, scale);
+        double mean = mean(totals.of(Arm.CANARY), scale);
+        double failing = bad == HarmDirection.INCREASE ? mean : 1 - mean;
+        double width = halfWidth(whole, planned);
+        for (int round = 0; round < ROUNDS && failing < 0.5; round++) {
+            double rate = Math.min(0.5, failing + width);
+            width = halfWidth(whole + Math.max(0, rate * (1 - rate) - seen) * canarySpread / (weightSum * weightSum),
+                    planned);
+        }
+        return width;
+    }
+
+    private static double halfWidth(double variance, double planned) {
+        double information = 1 / variance;
         double bound = 2 * StrictMath.log(1 / ALPHA);
         double tuned = bound / (planned * planned) / (bound + StrictMath.log1p(bound));
-        double halfWidth = StrictMath
-                .sqrt((information + tuned) * (StrictMath.log((information + tuned) / tuned) + bound)) / information;
-        double unit = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
-        return Optional.of(Effect.of(estimate * unit, halfWidth * unit));
+        return StrictMath.sqrt((information + tuned) * (StrictMath.log((information + tuned) / tuned) + bound))
+                / information;
     }
 
     /** The probability that the canary's mean is the higher one, in the normal approximation and with a flat prior. */

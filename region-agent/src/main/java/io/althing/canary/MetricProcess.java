@@ -295,7 +295,7 @@ final class MetricProcess {
     private Optional<Effect> effect() {
         return settings.kind() instanceof MetricKind.Quantile q
                 ? new QuantileEffect(q.quantile().doubleValue(), scale).effect(compared())
-                : effect.effect(totals, scale, planned());
+                : effect.effect(totals, scale, planned(), settings.bad());
     }
 
     private Cells compared() {

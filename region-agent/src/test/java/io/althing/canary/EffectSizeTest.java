@@ -1,0 +1,37 @@
+package io.althing.canary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class EffectSizeTest {
+
+    private static final Scale RATE = new Scale.Binary();
+
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    @ParameterizedTest
+    @EnumSource(HarmDirection.class)
+    void the_range_of_a_small_canary_with_rare_failures_misses_in_less_than_5_of_100_rollouts(HarmDirection bad) {
+        assertThat(IntStream.range(0, 400).filter(run -> misses(0.015, 0.001, bad)).count()).isLessThan(20);
+    }
+
+    private boolean misses(double canaryFails, double stableFails, HarmDirection bad) {
+        boolean up = bad == HarmDirection.INCREASE;
+        double truth = up ? canaryFails - stableFails : stableFails - canaryFails;
+        var size = new EffectSize();
+        var totals = new Cells(2);
+        return IntStream.range(0, 40).anyMatch(number -> {
+            var check = new Cells(2);
+            random.doubles(10).forEach(luck -> check.add(Arm.CANARY, (luck < canaryFails) == up ? 1 : 0, 1));
+            random.doubles(190).forEach(luck -> check.add(Arm.STABLE, (luck < stableFails) == up ? 1 : 0, 1));
+            size.close(check, RATE);
+            totals.addAll(check);
+            Effect effect = size.effect(totals, RATE, 0.01, bad).orElseThrow();
+            return truth < effect.lowValue() || truth > effect.highValue();
+        });
+    }
+}
