@@ -162,7 +162,8 @@ final class StatusCommand implements Callable<Integer> {
 
     private void freezes(ApiClient client) {
         try {
-            FreezeCommand.print(client.need(ApiRequest.get(FreezeCommand.PATH + "?consistency=local")).json(),
+            // if all regions are out of date, that has just been told
+            FreezeCommand.print(client.newest(ApiRequest.get(FreezeCommand.PATH + "?consistency=local")).json(),
                     cluster.out());
         } catch (ApiProblemException e) {
             // a node of an earlier build has no freezes, and any other refusal has just been told

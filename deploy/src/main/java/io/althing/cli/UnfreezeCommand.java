@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -83,9 +84,9 @@ final class UnfreezeCommand implements Callable<Integer> {
 
     private static Optional<JsonNode> only(ApiClient client, List<String> models) {
         List<JsonNode> all = remaining(client).path("items").valueStream().toList();
-        if (all.size() > 1 && models.stream().noneMatch(name -> name.endsWith("*"))) {
-            List<ModelFreezes> wanted = models.stream().map(name -> ModelFreezes.of(client, named(name))).toList();
-            List<JsonNode> theirs = all.stream().filter(each -> wanted.stream().anyMatch(model -> model.holds(each)))
+        if (all.size() > 1) {
+            List<Predicate<JsonNode>> wanted = models.stream().map(name -> freezesOf(client, name)).toList();
+            List<JsonNode> theirs = all.stream().filter(each -> wanted.stream().anyMatch(model -> model.test(each)))
                     .toList();
             if (theirs.size() == 1) {
                 return Optional.of(theirs.getFirst());
@@ -97,6 +98,17 @@ final class UnfreezeCommand implements Callable<Integer> {
                     + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
         }
         return all.stream().findFirst();
+    }
+
+    /** For a pattern, those that may hold one of its models. */
+    private static Predicate<JsonNode> freezesOf(ApiClient client, String name) {
+        if (!name.endsWith("*")) {
+            return ModelFreezes.of(client, named(name))::holds;
+        }
+        String stem = name.replace("*", "");
+        return freeze -> freeze.path("models").isEmpty()
+                || freeze.path("models").valueStream().map(frozen -> frozen.asText().replace("*", ""))
+                        .anyMatch(frozen -> frozen.startsWith(stem) || stem.startsWith(frozen));
     }
 
     private static ModelName named(String name) {

@@ -110,4 +110,30 @@ class FreezeCommandTest {
         assertThat(run("rollout", "start", "iris.a", "v2")).isZero();
         assertThat(told.toString()).contains("does not override freeze " + ID).doesNotContain("AA02", "AA03");
     }
+
+    @Test
+    void the_only_freeze_of_a_pattern_needs_no_id() {
+        String other = FREEZE.replace("AA01", "AA02").replace("}", ", \"models\": [\"digits\"]}");
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(other, FREEZE))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list(other));
+
+        assertThat(run("unfreeze", "--models=dig*")).isEqualTo(2);
+        assertThat(run("unfreeze", "--models=flow*")).isZero();
+    }
+
+    @Test
+    void the_status_has_the_freezes_of_a_region_that_is_not_cut_off() throws IOException {
+        try (var connected = new FakeRegion("eu")) {
+            FakeRegion.endpoints(region, connected).write(endpoints);
+            region.stalenessMillis = 60_000;
+            region.answer("GET /v1/cluster?consistency=local", 200, "{}").answer("GET /v1/freezes?consistency=local",
+                    200, list());
+            connected.answer("GET /v1/cluster?consistency=local", 200, "{}").answer("GET /v1/freezes?consistency=local",
+                    200, list(FREEZE));
+
+            run("status");
+        }
+
+        assertThat(told.toString()).contains("freeze " + ID);
+    }
 }
