@@ -36,8 +36,8 @@ class Client:
     context, or althing-data in the working directory. Without a `token`: ALTHING_TOKEN, the context's token file,
     or the operator's token in tokens.json. A call tries the regions for `patience` seconds.
 
-    Each change takes a `key`. Changes with the same key take effect once, and get the same answer for a day, also a
-    refusal. Without one, each call has its own.
+    Each change takes a `key`. A token holder's changes with the same key take effect once, and get the same answer
+    for a day, also a refusal. Without one, each call has its own.
     """
 
     def __init__(

@@ -20,7 +20,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import althing
-from althing import _client, _examples, _files, _values
+from althing import _client, _examples, _files, _labels, _values
 
 HOME = Path(os.environ["ALTHING_TARGET"]).parent
 ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
@@ -85,6 +85,20 @@ class GivesUp(BaseHTTPRequestHandler):
         self.wfile.write(b'HTTP/1.0 503 Busy\r\n\r\n{"error": "upstream reset"}')
 
 
+class SendsNotice(BaseHTTPRequestHandler):
+    """A proxy that drops the node's header and answers only changes."""
+
+    body = b'{"status": "maintenance"}'
+
+    def do_POST(self):
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.wfile.write(b"HTTP/1.0 200 OK\r\nContent-Type: application/json\r\n\r\n" + self.body)
+
+
+class CutsAnswers(SendsNotice):
+    body = b'{"name": "m'
+
+
 class ClientTest(unittest.TestCase):
     def setUp(self):
         self.client = althing.Client()
@@ -119,6 +133,17 @@ class ClientTest(unittest.TestCase):
 
     def test_labels_may_have_passed_a_proxy_that_gives_up(self):
         self.assertRaises(althing.OutcomeUnknown, self.client.send_labels, self.model, {"r1": 1}, to=self.proxy(GivesUp), token="t")
+
+    def test_a_notice_has_changed_nothing_but_a_cut_answer_may_have(self):
+        self.assertRaises(althing.Unavailable, self.client_of(self.proxy(SendsNotice)).create_model, self.model)
+        self.assertRaises(althing.OutcomeUnknown, self.client_of(self.proxy(CutsAnswers)).create_model, self.model)
+
+    def test_a_series_with_the_index_unit_has_labels_by_user(self):
+        class Series(dict):
+            index = SimpleNamespace(name="unit")
+
+        labels = Series(ann=1)
+        self.assertEqual([{"unit": "ann", "label": 1}], _labels._items(labels))
 
     def proxy(self, handler=LosesAnswers):
         server = HTTPServer(("127.0.0.1", 0), handler)
