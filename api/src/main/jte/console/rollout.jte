@@ -32,7 +32,7 @@
 </section>
 @if(!page.figures().isEmpty())
 <section aria-labelledby="analyses"><h2 id="analyses">Analyses</h2>
-<p class="note">The share of users whom each version failed, by each metric. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. It stands with the range in which the truth lies with 95 % certainty, however often one looks. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
+<p class="note">The share of users whom each version failed, by each metric. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. Below it is an approximate 95 % range, which allows for repeated checks. With few users or failures, the truth lies outside it more often. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
 <div class="figures">
 @for(var figures : page.figures())
 <article><h3>${figures.region()} <small>${figures.verdict()}</small></h3><p class="waits">${figures.reason()}</p>
@@ -60,6 +60,8 @@
 @if(page.replaced().size() > 1)<p class="doubtful">Its regions had different versions before, and the table shows one of them.</p>
 <p class="links">@for(var before : page.replaced())<a href="/console/models/${rollout.model().value()}/compare?a=${before.version().value()}&amp;b=${rollout.version().value()}">Compare with ${before.version().value()} (${before.regions()})</a> @endfor</p>@endif
 @template.console.difference(difference = page.difference().get(), version = rollout.version().value())</section>
+@elseif(!page.replaced().isEmpty())
+<p class="note">It followed @for(var before : page.replaced())<a href="/console/models/${rollout.model().value()}/versions/${before.version().value()}">${before.version().value()}</a> (${before.regions()}) @endfor and cannot be compared here, because of a later rename or deletion.</p>
 @endif
 <section aria-labelledby="story"><h2 id="story">What happened</h2>@template.console.story(entries = page.story())</section>
 `)

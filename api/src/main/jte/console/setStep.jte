@@ -9,7 +9,7 @@
 <article class="change"><h3>${file.of()}@if(file.before().isEmpty()) <small>no file in set ${step.from()}</small>@elseif(file.after().isEmpty()) <small>no file in set ${step.to()}</small>@endif</h3>
 @if(file.proposal().isPresent())
 !{var proposal = file.proposal().get();}
-<p class="note">Proposed by ${proposal.entry().who()}@if(proposal.commit().isPresent()) from commit <code>${proposal.commit().get().brief()}</code>@endif at @template.console.time(at = proposal.entry().time()), <a href="/console/audit/${proposal.entry().auditIndex()}">entry ${proposal.entry().auditIndex()}</a>.</p>
+<p class="note">@if(step.to() == step.from() + 1)Proposed@else The file of set ${step.to()} was proposed@endif by ${proposal.entry().who()}@if(proposal.commit().isPresent()) from commit <code>${proposal.commit().get().brief()}</code>@endif at @template.console.time(at = proposal.entry().time()), <a href="/console/audit/${proposal.entry().auditIndex()}">entry ${proposal.entry().auditIndex()}</a>.@if(step.to() != step.from() + 1) The differences may come from other proposals: <a href="/console/policies/history?from=${Math.max(step.from(), step.to())}">the history</a> names each.@endif</p>
 @endif
 @if(step.from() == 0 && !file.changes().isEmpty())<details id="built-in-${step.to()}-${step.files().indexOf(file)}"><summary>What differs from the built-in values</summary>@template.console.changes(changes = file.changes(), before = "Set 0", after = "Set " + step.to())</details>
 @elseif(!file.changes().isEmpty())@template.console.changes(changes = file.changes(), before = "Set " + step.from(), after = "Set " + step.to())

@@ -121,4 +121,17 @@ class OpenPageTest {
         }
         assertThat(lines.list).anyMatch(line -> line.getFormattedMessage().startsWith("denied " + method + " " + path));
     }
+
+    @Test
+    void the_pages_of_a_model_and_of_its_version_name_an_alias(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data)) {
+            region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+            Moves.register(region, Town.V1);
+            Ask operator = region.as(Town.OPERATOR);
+            operator.with("If-Match", "\"0\"").put("/v1/models/digits/aliases/champion", "{\"version\": \"v1\"}");
+
+            assertThat(operator.get("/console/models/digits").body()).contains("champion=v1");
+            assertThat(operator.get("/console/models/digits/versions/v1").body()).contains("champion");
+        }
+    }
 }

@@ -67,7 +67,8 @@ class PolicyPagesTest {
                 "<ins>rollback", ">Set 3</a>", "author-3", ">Set 2</a>", "author-2", "/console/audit/" + first + "\"",
                 ">Set 1</a>", "ap-south <small>no file in set 0", "Proposed by " + Town.agent(Town.AP).id());
         assertThat(page("/console/policies/compare?a=1&b=3")).containsSubsequence("onSilence", "<del>abstain",
-                "<ins>keep").doesNotContain("<h3>ap-south");
+                "<ins>keep").contains("may come from other proposals", "history?from=3")
+                .doesNotContain("<h3>ap-south", "Proposed by");
         assertThat(page("/console/policies/compare?a=4&b=2")).contains("Its policies are those of set 4");
         assertThat(page("/console/policies/compare?a=1&b=5")).contains("to 4, the active one");
         assertThat(page("/console/policies/compare?b=0")).doesNotContain("Name two sets");
