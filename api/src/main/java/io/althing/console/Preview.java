@@ -117,7 +117,7 @@ record Preview(RegistryState state, Actor reader) {
         }
         String names = served.stream()
                 .filter(each -> !each.equals(version) && staysServed(new VersionRef(model, each), after))
-                .filter(each -> outcome(new Command.RollbackModel(model, Optional.of(each), Optional.empty(), List.of(),
+                .filter(each -> outcome(new Command.RollbackModel(model, Optional.of(each), Optional.empty(), regions,
                         REASON)) instanceof Outcome.Accepted accepted
                         && targets(accepted).anyMatch(
                                 target -> target.model().equals(model) && target.stable().equals(Optional.of(version))))

@@ -63,7 +63,9 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                                 + preview.wayBack(model, served, version, present)));
         effects.put(Optional.empty(), served.isEmpty() && !preview.takesBack(model, present)
                 ? " As of now, no region is to serve this model."
-                        + (targets.isEmpty() ? "" : " To name a version, press \"Quarantine\" beside it.")
+                        + (targets.isEmpty() || !named.isEmpty()
+                                ? ""
+                                : " To name a version, press \"Quarantine\" beside it.")
                 : preview.rollback(model, Optional.empty(), present));
         List<VersionId> bases = targets.stream().flatMap(target -> target.stable().stream())
                 .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version))

@@ -4,6 +4,7 @@ import static io.althing.registry.Town.DIGITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.history.Difference;
+import io.althing.registry.Actor;
 import io.althing.registry.Command;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
@@ -122,5 +123,16 @@ class PreviewTest {
         assertThat(page.reach()).isEqualTo(RolloutPage.Reach.GONE);
         assertThat(RegionChoice.of(town.state(), DIGITS, FRAME).ends()).contains("recover from v2",
                 "may alert a person");
+    }
+
+    @Test
+    void an_operator_of_one_region_also_learns_that_a_rollback_takes_the_way_back() {
+        town.live(Town.V2);
+        var local = new Actor("ben", Town.OPERATOR.kind(), Optional.empty(), Town.OPERATOR.roles(), "token",
+                Optional.empty(), Optional.of(new Actor.Limits(List.of(), List.of(Town.US))));
+
+        assertThat(
+                new Preview(town.state(), local).wayBack(DIGITS, List.of(Town.V1, Town.V2), Town.V1, List.of(Town.US)))
+                .contains("A rollback of v2 would now return to v1");
     }
 }
