@@ -96,6 +96,9 @@ final class RolloutCommands {
         if (request.regions.isEmpty() && request.file.isEmpty()) {
             warnOfIdle(cluster, operator);
         }
+        if (Views.text(rollout, "state").equals("awaiting-approval")) {
+            warnOfLaterFreeze(cluster, operator, rollout);
+        }
         if (watch) {
             return watchStarted(cluster, operator, new RolloutId(rollout.path("id").asText()));
         }
@@ -119,9 +122,6 @@ final class RolloutCommands {
 
     /** A frozen rollout is "running", too. The wait of a failing monitoring names its freeze. */
     private static void warnOfFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
-        if (Views.text(rollout, "state").equals("awaiting-approval")) {
-            warnOfLaterFreeze(cluster, client, rollout);
-        }
         if (!Set.of("running", "monitoring").contains(Views.text(rollout, "state"))) {
             return;
         }

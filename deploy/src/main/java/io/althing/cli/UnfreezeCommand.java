@@ -88,6 +88,10 @@ final class UnfreezeCommand implements Callable<Integer> {
             List<Predicate<JsonNode>> wanted = models.stream().map(name -> freezesOf(client, name)).toList();
             List<JsonNode> theirs = all.stream().filter(each -> wanted.stream().anyMatch(model -> model.test(each)))
                     .toList();
+            if (theirs.isEmpty() && !models.isEmpty()) {
+                throw UserError.usage(
+                        "no freeze holds " + String.join(", ", models) + "; `althing freeze --list` shows the freezes");
+            }
             if (theirs.size() == 1) {
                 return Optional.of(theirs.getFirst());
             }
@@ -107,8 +111,9 @@ final class UnfreezeCommand implements Callable<Integer> {
         }
         String stem = name.replace("*", "");
         return freeze -> freeze.path("models").isEmpty()
-                || freeze.path("models").valueStream().map(frozen -> frozen.asText().replace("*", ""))
-                        .anyMatch(frozen -> frozen.startsWith(stem) || stem.startsWith(frozen));
+                || freeze.path("models").valueStream().map(JsonNode::asText)
+                        .anyMatch(frozen -> frozen.startsWith(stem)
+                                || stem.startsWith(frozen.endsWith("*") ? frozen.replace("*", "") : frozen + "."));
     }
 
     private static ModelName named(String name) {

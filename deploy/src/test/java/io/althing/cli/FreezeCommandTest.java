@@ -118,7 +118,7 @@ class FreezeCommandTest {
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list(other));
 
         assertThat(run("unfreeze", "--models=dig*")).isEqualTo(2);
-        assertThat(run("unfreeze", "--models=flow*")).isZero();
+        assertThat(run("unfreeze", "--models=digits-*")).isZero();
     }
 
     @Test
