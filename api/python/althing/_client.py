@@ -80,7 +80,7 @@ class Client:
         `examples` is {"inputs": rows, "outputs": the training library's answers}, each an array for the first tensor
         or a dict of arrays by tensor name. Every region compares them before the version gets users.
         `lineage` may have dataset (a SHA-256), trainer, parent (a version), run, code, a dict of parameters,
-        base (a version), and lists of datasets, features and components ("NAME:VERSION").
+        base (a version), and lists of datasets (SHA-256s), and of features and components ("NAME:VERSION").
         `schema` is {"inputs": [{"name", "datatype", "shape"}], "outputs": [...]}; by default what the file declares.
         """
         path = f"/v1/models/{_segment(model)}"
