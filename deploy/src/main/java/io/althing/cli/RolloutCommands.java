@@ -139,8 +139,9 @@ final class RolloutCommands {
     private static void warnOfLaterFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
         List<Region> scope = rollout.path("scope").valueStream().map(region -> new Region(region.asText())).toList();
         try {
+            JsonNode all = client.need(ApiRequest.get(FreezeCommand.PATH).briefly()).json().path("items");
             var freezes = ModelFreezes.of(client, new ModelName(Views.text(rollout, "model")));
-            client.need(ApiRequest.get(FreezeCommand.PATH).briefly()).json().path("items").valueStream()
+            all.valueStream()
                     .filter(freeze -> freezes.holds(freeze, scope))
                     .forEach(freeze -> cluster
                             .progress("warning: an approval does not override " + FreezeCommand.line(freeze)));

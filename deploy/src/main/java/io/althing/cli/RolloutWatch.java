@@ -56,6 +56,8 @@ final class RolloutWatch {
     private OptionalLong confirmBy = OptionalLong.empty();
     /** The region to ask first, once another one was found cut off. */
     private volatile String answering = "";
+    /** Whether the stream was closed on purpose. */
+    private volatile boolean renewed;
 
     RolloutWatch(ClusterOptions cluster, String rollout) {
         this(cluster, rollout, BETWEEN_READS);
@@ -75,6 +77,7 @@ final class RolloutWatch {
     int run(ApiClient reader, boolean untilMonitored) {
         Supplier<ApiClient> all = cluster.following(reader);
         while (true) {
+            renewed = false;
             pauseIfStreamsBringNothing();
             ApiClient client = all.get().first(answering).connectedFirst();
             try (EventStream events = events(client)) {
@@ -116,7 +119,8 @@ final class RolloutWatch {
                                 .equals("open-rollback-vote"))
                         .forEach(region -> requirePresent(client, region));
                 Optional<CompletableFuture<Void>> limit = timeToConfirm(behind).map(left -> closeAfter(events, left));
-                Thread guard = Thread.ofVirtual().start(() -> closeIfCutOff(client.first(events.region()), events));
+                Thread guard = Thread.ofVirtual()
+                        .start(() -> closeIfCutOff(client.first(events.region()), events, now.json()));
                 try {
                     follow(events, !unconfirmed.isEmpty());
                 } finally {
@@ -125,7 +129,9 @@ final class RolloutWatch {
                     lastSeen = lastSeen.or(events::lastId);
                 }
             } catch (IOException e) {
-                cluster.progress("the event stream broke (" + e.getMessage() + "); opening it again");
+                if (!renewed) {
+                    cluster.progress("the event stream broke (" + e.getMessage() + "); opening it again");
+                }
             } catch (UserError e) {
                 outlast(e);
             }
@@ -218,32 +224,45 @@ final class RolloutWatch {
         }
     }
 
-    /** A region without a quorum keeps its stream open, but has no events. It shows when another region answers a read in its place. */
-    private void closeIfCutOff(ApiClient client, EventStream events) {
+    /**
+     * A region without a quorum keeps its stream open, but has no events. It shows when another region answers a read in its place. Behind a load
+     * balancer it does not show, so the stream is also opened anew once the rollout has moved on.
+     */
+    private void closeIfCutOff(ApiClient client, EventStream events, JsonNode atStart) {
         try {
-            Optional<String> region = Optional.of(events.region());
-            while (region.orElse(events.region()).equals(events.region())) {
+            Optional<ApiResponse> now = Optional.empty();
+            boolean told = false;
+            while (now.stream().allMatch(
+                    read -> read.region().equals(events.region()) && position(read.json()).equals(position(atStart)))) {
                 Thread.sleep(betweenReads);
-                boolean told = region.isEmpty();
-                region = answeringRegion(client);
-                if (region.isEmpty() && !told && !Thread.currentThread().isInterrupted()) {
+                now = readAgain(client);
+                if (now.isEmpty() && !told && !Thread.currentThread().isInterrupted()) {
                     cluster.progress("no region tells how the rollout goes on, so the lines above may be out of date;"
                             + " still watching. To look at the regions: althing status");
                 }
+                told = now.isEmpty();
             }
-            answering = region.orElseThrow();
-            cluster.progress(events.region() + " does not answer with a quorum; watching at " + answering);
+            if (!now.orElseThrow().region().equals(events.region())) {
+                answering = now.orElseThrow().region();
+                cluster.progress(events.region() + " does not answer with a quorum; watching at " + answering);
+            }
+            renewed = true;
             events.close();
         } catch (InterruptedException streamEnded) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private Optional<String> answeringRegion(ApiClient client) {
+    private static List<Object> position(JsonNode whole) {
+        return List.of(Views.text(whole.path("rollout"), "state"), RolloutResult.ended(whole),
+                whole.path("parts").findValuesAsText("step"));
+    }
+
+    private Optional<ApiResponse> readAgain(ApiClient client) {
         try {
             ApiResponse now = read(client);
             waits.begun(now.json()).forEach(cluster::progress);
-            return Optional.of(now.region());
+            return Optional.of(now);
         } catch (UserError none) {
             return Optional.empty();
         }

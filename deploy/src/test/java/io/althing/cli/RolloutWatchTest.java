@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -203,5 +204,23 @@ class RolloutWatchTest {
 
             assertThat(Cli.run(closed, "rollout", "watch", ID, "--target", file.toString())).isEqualTo(4);
         }
+    }
+
+    @Test
+    @Timeout(60)
+    void a_watch_ends_although_a_load_balancer_keeps_its_stream_at_a_silent_node(@TempDir Path dir) throws Exception {
+        String read = "GET /v1/rollouts/" + ExitCodesTest.ID;
+        var said = new StringWriter();
+        Path file = dir.resolve("endpoints.json");
+        try (var us = new FakeRegion("us-east")) {
+            us.answer(EVENTS, FakeRegion.SILENT_STREAM, "").answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}")
+                    .answerOnce(read, 200, "{\"rollout\": {\"state\": \"running\"}}");
+            FakeRegion.endpoints(us).write(file);
+
+            new CommandLine(new ExitCodesTest.QuickWatch()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                    .execute("--target", file.toString());
+        }
+
+        assertThat(said.toString()).contains("was aborted").doesNotContain("broke");
     }
 }
