@@ -82,6 +82,9 @@ final class SegmentCommands {
     private static VersionId stable(ApiClient client, ModelName model) {
         List<String> versions = serving(client, model.value()).map(target -> Views.text(target, "stable")).distinct()
                 .toList();
+        if (versions.isEmpty()) {
+            client.need(ApiRequest.get("/v1/models/" + model));
+        }
         if (versions.size() != 1) {
             throw new UserError(ExitCode.REFUSED,
                     "the regions serve " + (versions.isEmpty() ? "no version" : String.join(" and ", versions))

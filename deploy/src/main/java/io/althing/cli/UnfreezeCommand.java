@@ -89,7 +89,9 @@ final class UnfreezeCommand implements Callable<Integer> {
             List<JsonNode> theirs = all.stream().filter(each -> wanted.stream().anyMatch(model -> model.test(each)))
                     .toList();
             if (theirs.isEmpty() && !models.isEmpty()) {
-                throw UserError.usage(
+                models.stream().filter(name -> !name.endsWith("*"))
+                        .forEach(name -> client.need(ApiRequest.get("/v1/models/" + name)));
+                throw UserError.notNow(
                         "no freeze holds " + String.join(", ", models) + "; `althing freeze --list` shows the freezes");
             }
             if (theirs.size() == 1) {
@@ -110,10 +112,12 @@ final class UnfreezeCommand implements Callable<Integer> {
             return ModelFreezes.of(client, named(name))::holds;
         }
         String stem = name.replace("*", "");
-        return freeze -> freeze.path("models").isEmpty()
+        Predicate<JsonNode> named = freeze -> freeze.path("models").isEmpty()
                 || freeze.path("models").valueStream().map(JsonNode::asText)
                         .anyMatch(frozen -> frozen.startsWith(stem)
                                 || stem.startsWith(frozen.endsWith("*") ? frozen.replace("*", "") : frozen + "."));
+        return named.and(freeze -> freeze.path("except").valueStream().map(JsonNode::asText)
+                .noneMatch(lifted -> lifted.endsWith("*") && stem.startsWith(lifted.replace("*", ""))));
     }
 
     private static ModelName named(String name) {

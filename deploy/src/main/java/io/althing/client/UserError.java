@@ -37,6 +37,11 @@ public class UserError extends RuntimeException {
         return new UserError(exitCode, ErrorKind.NOT_FOUND, message);
     }
 
+    /** The cluster's state does not allow it. */
+    public static UserError notNow(String message) {
+        return new UserError(ExitCode.REFUSED, ErrorKind.NOT_NOW, message);
+    }
+
     /** A mistake on the command line or in a file it names. */
     public static UserError usage(String message) {
         return new UserError(ExitCode.USAGE, message);

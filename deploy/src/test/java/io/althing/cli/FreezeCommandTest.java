@@ -136,4 +136,15 @@ class FreezeCommandTest {
 
         assertThat(told.toString()).contains("freeze " + ID);
     }
+
+    @Test
+    void a_model_that_none_of_several_freezes_holds_is_told_from_an_unknown_one() {
+        String other = FREEZE.replace("}", ", \"except\": [\"i*\"]}");
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(other, other))
+                .answer("GET /v1/models/iris", 200, "{}")
+                .answer("GET /v1/models/irsi", 404, "{\"type\": \"https://althing.io/problems/not-found\"}");
+
+        assertThat(Stream.of("iris", "ir*", "irsi")
+                .map(name -> run("unfreeze", "--detailed-exit-codes", "--models=" + name))).containsExactly(8, 8, 7);
+    }
 }
