@@ -26,9 +26,9 @@ class LeavingStoryTest {
         RolloutId id = town.rollout(V2);
         town.advance(id, AP);
         town.passes(2_000);
-        assertThat(waitsFor(id, AP)).contains("go on without it");
+        assertThat(waitsFor(id, AP)).contains("go on without ap-south");
         town.does(OPERATOR, town.rollback(Optional.of(V2), US));
-        assertThat(waitsFor(id, AP)).doesNotContain("go on without it").contains("the regions that wait for it");
+        assertThat(waitsFor(id, AP)).doesNotContain("go on without").contains("the regions that wait for it");
         town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
         assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
     }
@@ -40,7 +40,7 @@ class LeavingStoryTest {
         town.advance(id, AP);
         town.confirm(AP);
         town.passes(2_000);
-        assertThat(waitsFor(id, AP)).doesNotContain("go on without it").contains("the regions that wait for it");
+        assertThat(waitsFor(id, AP)).doesNotContain("go on without").contains("the regions that wait for it");
     }
 
     @Test
@@ -238,7 +238,7 @@ class LeavingStoryTest {
         town.cannotServe(AP, Town.V1, "gone");
         assertThat(StepGates.next(town.state(), id, AP, town.agreed()).orElseThrow().detail())
                 .startsWith("ap-south cannot serve v1, which it needs beside v3 (gone); it may still serve v2.")
-                .contains("go on without it: althing rollback digits v3 --regions ap-south", "allAtOnce")
+                .contains("go on without ap-south: althing rollback digits v3 --regions ap-south", "allAtOnce")
                 .doesNotContain("agent stays away");
     }
 

@@ -343,7 +343,7 @@ class WaitingStoryTest {
         town.confirmAll();
         town.passes(2_000);
         assertThat(StepGates.next(town.state(), id, Town.EU, town.agreed()).orElseThrow().detail())
-                .endsWith("to go on without it: althing rollback digits v2 --regions eu-west --reason TEXT");
+                .endsWith("to go on without eu-west: althing rollback digits v2 --regions eu-west --reason TEXT");
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.EU));
         town.confirmAll();
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED_PARTLY);

@@ -293,10 +293,12 @@ public final class StepGates {
         Region region = place.part().region();
         boolean keeps = FeatureLevel.agreed(state) >= FeatureLevel.REACH
                 && WayBack.keeps(state, rollout.model(), region, rollout.version());
-        return (needed ? "end the rollout there and in the regions that wait for it" : "go on without it") + (keeps
-                ? ", and serve nothing there: " + StopServing.command(rollout.model(), List.of(region))
-                : ": althing rollback " + rollout.model() + " " + rollout.version() + " --regions " + region
-                        + " --reason TEXT");
+        String without = FeatureLevel.agreed(state) >= FeatureLevel.MANY_REQUESTS ? region.value() : "it";
+        return (needed ? "end the rollout there and in the regions that wait for it" : "go on without " + without)
+                + (keeps
+                        ? ", and serve nothing there: " + StopServing.command(rollout.model(), List.of(region))
+                        : ": althing rollback " + rollout.model() + " " + rollout.version() + " --regions " + region
+                                + " --reason TEXT");
     }
 
     /** Where others have promoted, an abort would take the version from them, too. */
