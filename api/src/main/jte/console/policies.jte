@@ -12,6 +12,7 @@
 <div class="wide"><table><thead><tr><th scope="col">Region</th><th scope="col">Says</th><th scope="col">Objects to</th></tr></thead><tbody>
 @for(var vote : candidate.votes())<tr><td>${vote.region().value()}</td><td>@if(vote.accept())<span class="good">yes</span>@else<span class="bad">no</span>@endif</td>
 <td>@for(var objection : vote.objections())<div><b>${objection.region().value()}</b> ${objection.field()} is ${objection.value()}; ${objection.bound()}</div>@endfor</td></tr>@endfor
+@for(var region : page.silent())<tr><td>${region.value()}</td><td>no vote</td><td></td></tr>@endfor
 </tbody></table></div></section>
 @endif
 @for(var file : page.files())

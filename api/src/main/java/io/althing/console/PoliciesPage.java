@@ -8,6 +8,7 @@ import io.althing.registry.GlobalPolicy;
 import io.althing.registry.LeftOut;
 import io.althing.registry.PolicySet;
 import io.althing.registry.PolicyState;
+import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
@@ -63,6 +64,14 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
                                 file.policy()),
                 text(state, file.file()), PolicyChanges.fields(RegionPolicy.class, file.policy()))));
         return new PoliciesPage(layout, now.active(), candidate(state), files);
+    }
+
+    /** The regions that have not voted on the candidate. */
+    public List<Region> silent() {
+        return candidate.stream()
+                .flatMap(set -> set.files().keySet().stream()
+                        .filter(region -> set.votes().stream().noneMatch(vote -> vote.region().equals(region))))
+                .toList();
     }
 
     /** Whether a global policy was ever proposed. */

@@ -18,7 +18,6 @@ import io.althing.store.RegistryStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -31,6 +30,7 @@ import java.util.stream.Stream;
  */
 public record PolicySetsPage(PageLayout layout, long active, List<Step> steps, Optional<String> next, String fault) {
     private static final int PAGE = 10;
+    private static final int PROPOSALS = 10;
 
     public PolicySetsPage {
         steps = List.copyOf(steps);
@@ -64,8 +64,18 @@ public record PolicySetsPage(PageLayout layout, long active, List<Step> steps, O
         }
     }
 
-    /** How a file came to the registry. */
-    public record Proposal(Happened entry, Optional<GitCommit> commit, String text) {}
+    /**
+     * How a file came to the registry.
+     *
+     * @param earlier the proposals that it replaced before they were agreed, and whose changes it may have; newest first
+     */
+    public record Proposal(Happened entry, Optional<GitCommit> commit, String text, List<Happened> earlier) {
+        public Proposal {
+            earlier = List.copyOf(earlier);
+        }
+    }
+
+    private record Sent(Happened entry, Sha256 digest, Sha256 file, Optional<GitCommit> commit) {}
 
     /** A page of the sets, newest first, each against the one before it. */
     static PolicySetsPage history(RegistryState state, Optional<Long> newest, PolicyLanguage language,
@@ -124,7 +134,8 @@ public record PolicySetsPage(PageLayout layout, long active, List<Step> steps, O
                 Optional<Long> upTo = activated.map(Happened::auditIndex);
                 told.add(new Step(step.from(), step.to(), activated, step.files().stream()
                         .map(file -> new File(file.region(), file.before(), file.after(), file.changes(),
-                                file.after().flatMap(digest -> proposal(file.region(), digest, upTo, log, store))))
+                                file.after().flatMap(
+                                        digest -> proposal(file, digest, sent(file.region(), upTo, log), store))))
                         .toList()));
                 start = upTo;
             }
@@ -136,20 +147,23 @@ public record PolicySetsPage(PageLayout layout, long active, List<Step> steps, O
         }
     }
 
-    private static Optional<Proposal> proposal(Optional<Region> region, Sha256 digest, Optional<Long> upTo, LogWalk log,
+    private static Optional<Proposal> proposal(File file, Sha256 digest, Stream<Sent> newestFirst,
             RegistryStore store) {
-        Function<Sha256, String> text = file -> store
-                .read(new Consistency.Local(), state -> PoliciesPage.text(state, file)).join().value();
-        if (region.isEmpty()) {
-            return log.back(Event.GlobalPolicyProposed.class, EntryFilter.ALL, upTo)
-                    .filter(found -> found.event().digest().equals(digest)).findFirst()
-                    .map(found -> new Proposal(found.happened(), found.event().commit(),
-                            text.apply(found.event().file())));
-        }
-        return log
-                .back(Event.RegionPolicyProposed.class, EntryFilter.ALL.with(EntryField.REGION, region.get().value()),
-                        upTo)
-                .filter(found -> found.event().digest().equals(digest)).findFirst()
-                .map(found -> new Proposal(found.happened(), found.event().commit(), text.apply(found.event().file())));
+        List<Sent> since = newestFirst.dropWhile(sent -> !sent.digest().equals(digest))
+                .takeWhile(sent -> !file.before().equals(Optional.of(sent.digest()))).limit(PROPOSALS).toList();
+        return since.stream().findFirst().map(last -> new Proposal(last.entry(), last.commit(),
+                store.read(new Consistency.Local(), state -> PoliciesPage.text(state, last.file())).join().value(),
+                since.stream().skip(1).map(Sent::entry).toList()));
+    }
+
+    private static Stream<Sent> sent(Optional<Region> region, Optional<Long> upTo, LogWalk log) {
+        return region.isEmpty()
+                ? log.back(Event.GlobalPolicyProposed.class, EntryFilter.ALL, upTo)
+                        .map(found -> new Sent(found.happened(), found.event().digest(), found.event().file(),
+                                found.event().commit()))
+                : log.back(Event.RegionPolicyProposed.class,
+                        EntryFilter.ALL.with(EntryField.REGION, region.get().value()), upTo)
+                        .map(found -> new Sent(found.happened(), found.event().digest(), found.event().file(),
+                                found.event().commit()));
     }
 }

@@ -128,4 +128,24 @@ class PolicyPagesTest {
         assertThat(check(Optional.of(Town.AP), waiting).warnings()).anyMatch(words -> words.contains("later wave"));
         assertThat(check(Optional.of(Town.EU), waiting).faults().toString()).contains("metadata.region: eu-west");
     }
+
+    @Test
+    void the_history_names_everybody_who_proposed_the_file_for_one_set() {
+        region.propose(Town.ADMIN.actingFor("first-author"), Papers.global(GlobalPolicy.OnSilence.KEEP));
+        agree(2, GlobalPolicy.OnSilence.ROLLBACK);
+
+        assertThat(page("/console/policies/history"))
+                .containsSubsequence(">Set 2</a>", "author-2", "first-author", ">Set 1</a>")
+                .containsOnlyOnce("It replaced proposals");
+    }
+
+    @Test
+    void a_region_that_has_not_voted_is_named() {
+        region.propose(Town.ADMIN, Papers.global(GlobalPolicy.OnSilence.KEEP));
+        region.propose(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
+        region.propose(Town.agent(Town.AP), Papers.accept(Town.AP, 2, 2));
+
+        assertThat(page("/console/policies")).contains("eu-west</td><td>no vote")
+                .doesNotContain("ap-south</td><td>no vote");
+    }
 }
