@@ -68,6 +68,10 @@ record TargetSummary(RegistryState state, ServingTarget target, PastRollouts pas
 
     /** What the region may still serve and was taken back there, not merely replaced by a rollout, unless it leaves in steps. */
     private List<VersionId> takenBack(Optional<Rollout> latest) {
+        List<VersionId> lingering = Regions.lingering(state, target);
+        if (lingering.isEmpty()) {
+            return lingering;
+        }
         Optional<RegionRollout> part = latest.flatMap(
                 r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())));
         Optional<VersionId> inSteps = latest.filter(r -> part.filter(p -> inSteps(r, p)).isPresent())
@@ -75,7 +79,7 @@ record TargetSummary(RegistryState state, ServingTarget target, PastRollouts pas
         boolean replaced = target.stable().filter(next -> part.filter(RegionRollout::serves).flatMap(p -> latest)
                 .filter(r -> r.version().equals(next)).isPresent()
                 || state.get(Table.SERVED, Table.key(target.model(), target.region(), next)).isEmpty()).isPresent();
-        return Regions.lingering(state, target).stream()
+        return lingering.stream()
                 .filter(v -> !inSteps.equals(Optional.of(v)))
                 .filter(v -> !replaced || failed(v) || retired(v)
                         || left(v))

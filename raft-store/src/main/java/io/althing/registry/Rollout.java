@@ -88,7 +88,7 @@ public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kin
 
     /** Whether nothing will change it any more: one that was rolled back has ended unless a region still watches its users. */
     public boolean ended(RegistryState at) {
-        return ended(at.all(Table.REGION_ROLLOUTS, id + "/"));
+        return ended(state == State.ROLLED_BACK ? at.all(Table.REGION_ROLLOUTS, id + "/") : List.of());
     }
 
     /** @param parts the rollout in each of its regions */
