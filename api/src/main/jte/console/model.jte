@@ -6,7 +6,7 @@
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1>${page.model().name().value()}@if(page.entry().title().isPresent()) <small>${page.entry().title().get()}</small>@endif</h1>
 @template.console.edits(address = "/console/models/" + page.model().name())</div>
-<p class="lead">${page.model().description()}</p>
+<p class="lead description">${page.model().description()}</p>
 @if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${io.althing.console.Pairs.visible(tag.getValue())}</span> @endfor</p>@endif
 @if(page.segments().held().isPresent())
 !{var held = page.segments().held().get();}
@@ -16,6 +16,9 @@
 <span class="links"><a href="/console/rollouts?model=${page.model().name().value()}">Its rollouts</a> <a href="/console/audit?model=${page.model().name().value()}">Its audit entries</a></span></p>
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
 @if(page.isServed())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/stop" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().stopWords()}" disabled="${!page.recall().allowed()}">Stop serving</button>@endif</div>
+@if(!page.inOneRegion().isEmpty())<details id="one-region"><summary>Roll back or stop in one region</summary>
+@for(var row : page.inOneRegion())<div class="actions">@for(var button : row)<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/${button.verb()}" data-field="reason" data-required data-body="${button.body()}" data-what="${button.words()}">${button.name()}</button>@endfor
+</div>@endfor</details>@endif
 @if(!page.recall().allowed())<p class="note">A rollout, a rollback or a stop needs the role operator for this model@if(page.segments().held().isPresent()) and its main model@endif in at least one region.</p>@endif
 <div>@for(var served : page.servedVersions())<p><a href="${versions}${served.value()}">Version ${served.value()}</a> serves in ${String.join(", ", page.where(served))}</p>@endfor
 @if(!page.aliases().isEmpty())<p>Aliases: @for(var alias : page.aliases())<a class="pair" href="${versions}${alias.version().value()}">${alias.name().value()}=${alias.version().value()}</a> @endfor</p>@endif</div>

@@ -10,7 +10,7 @@
 </p>
 <p class="links"><a href="/console/rollouts/${rollout.id().value()}/postmortem">Postmortem</a>
 @if(page.difference().isPresent())<a href="/console/models/${rollout.model().value()}/compare?a=${page.difference().get().before().value()}&amp;b=${rollout.version().value()}">Compare with the version before</a>@endif
-<a href="/console/policies/compare?a=0&amp;b=${rollout.policySet()}">Policy set ${rollout.policySet()}</a> <a href="/console/audit?rollout=${rollout.id().value()}">Its audit entries</a></p>
+<a href="/console/policies/compare?a=0&amp;b=${rollout.policySet()}">Policy set ${rollout.policySet()}</a> <a href="/console/audit?rollout=${rollout.id().value()}">Audit entries with its id</a> <a href="/console/audit?model=${rollout.model().value()}">The model's audit entries</a></p>
 <div class="actions">
 @for(var action : page.actions())
 <button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-ends="${page.onStart()}" data-required="${page.promotion().opensWindows(action)}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>

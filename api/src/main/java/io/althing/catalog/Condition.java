@@ -66,7 +66,7 @@ public final class Condition {
                 "'" + text + "' needs a number after " + operator + ", such as " + name + operator + "0.9");
     }
 
-    static Optional<BigDecimal> number(String text) {
+    public static Optional<BigDecimal> number(String text) {
         try {
             return text.length() > LONGEST_NUMBER ? Optional.empty() : Optional.of(new BigDecimal(text));
         } catch (NumberFormatException e) {

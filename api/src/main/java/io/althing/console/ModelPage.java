@@ -37,7 +37,8 @@ import java.util.stream.Stream;
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
-public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, ModelEntry entry, List<Alias> aliases,
+public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton>> inOneRegion, RegionChoice regions,
+        ModelEntry entry, List<Alias> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,
         List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
@@ -48,6 +49,7 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
             "#5f6b76");
 
     public ModelPage {
+        inOneRegion = List.copyOf(inOneRegion);
         aliases = List.copyOf(aliases);
         versions = List.copyOf(versions);
         serving = List.copyOf(serving);
@@ -67,8 +69,10 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
     }
 
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
+        Recall recall = Recall.of(state, name, layout);
         return ModelEntry.find(state, name)
-                .map(model -> new ModelPage(layout.about(name), Recall.of(state, name, layout),
+                .map(model -> new ModelPage(layout.about(name), recall,
+                        RegionButton.of(new Preview(state, layout.actor()), name, recall),
                         RegionChoice.of(state, name, layout), model, state.all(Table.ALIASES, name + "/"),
                         new Segments(Segment.of(state, name), Segment.heldBy(state, name)),
                         List.of(), false,
@@ -199,18 +203,21 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
-        return new ModelPage(layout, recall, regions, entry, aliases, segments, newest, olderOnes, serving, chart,
+        return new ModelPage(layout, recall, inOneRegion, regions, entry, aliases, segments, newest, olderOnes, serving,
+                chart,
                 rates,
                 unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(layout, recall, regions, entry, aliases, segments, versions, more, serving, chart, lately,
+        return new ModelPage(layout, recall, inOneRegion, regions, entry, aliases, segments, versions, more, serving,
+                chart, lately,
                 unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(layout, recall, regions, entry, aliases, segments, versions, more, serving, chart, rates,
+        return new ModelPage(layout, recall, inOneRegion, regions, entry, aliases, segments, versions, more, serving,
+                chart, rates,
                 why);
     }
 
@@ -230,7 +237,8 @@ public record ModelPage(PageLayout layout, Recall recall, RegionChoice regions, 
                         .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
-        return new ModelPage(layout, recall, this.regions, entry, aliases, segments, versions, more, serving,
+        return new ModelPage(layout, recall, inOneRegion, this.regions, entry, aliases, segments, versions, more,
+                serving,
                 regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
                 rates, unread);
     }

@@ -77,7 +77,7 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
                 sentence(ended.equals(early) ? List.of() : early, "still wait for a person after a timed pause."),
                 sentence(closed,
                         opensWindows(action)
-                                ? "no longer wait for the closed window; a freeze still holds."
+                                ? "take one step in the closed window, unless a freeze holds. Each later step needs this button again."
                                 : "still wait for a window."))
                 .flatMap(Optional::stream).collect(Collectors.joining(" "));
     }

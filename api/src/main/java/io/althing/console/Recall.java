@@ -80,6 +80,11 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 !Segment.of(state, model).isEmpty(), served, effects, bases);
     }
 
+    /** A copy for one region, which knows no effects yet. */
+    Recall only(Region region) {
+        return new Recall(allowed, List.of(region), main, segments, served, Map.of(), bases);
+    }
+
     /** A copy that also knows what a rollback of this version would do, if no region serves it. */
     Recall with(Preview preview, ModelName model, VersionId version) {
         Map<Optional<VersionId>, String> more = new HashMap<>(effects);
@@ -155,7 +160,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
 
     private String limited(String what) {
         return what + " is taken back at once, but only in " + names(", ")
-                + ", where your roles hold. It is not quarantined, and other regions keep what they serve.";
+                + ". It is not quarantined.";
     }
 
     private String names(String between) {

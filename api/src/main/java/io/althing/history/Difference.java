@@ -1,6 +1,7 @@
 package io.althing.history;
 
 import io.althing.audit.json.Json;
+import io.althing.catalog.Condition;
 import io.althing.codec.RecordJson;
 import io.althing.page.FieldChange;
 import io.althing.registry.Artifact;
@@ -77,7 +78,14 @@ public record Difference(VersionId before, List<FieldChange> changes) {
                 .filter(is -> is.name().equals(was.name()) && !is.format().equals(was.format()))
                 .map(is -> new FieldChange("formats." + is.name(), was.format(), is.format())));
         return new Difference(old.version(),
-                Stream.concat(FieldChange.between(registered(old), registered(fresh)).stream(), formats).toList());
+                Stream.concat(FieldChange.between(registered(old), registered(fresh)).stream()
+                        .filter(change -> !sameMetric(change)), formats).toList());
+    }
+
+    private static boolean sameMetric(FieldChange change) {
+        return change.field().startsWith("metrics.") && Condition.number(change.before())
+                .flatMap(before -> Condition.number(change.after()).filter(after -> after.compareTo(before) == 0))
+                .isPresent();
     }
 
     /** What was registered: where the version comes from by plain names, and files by theirs. */

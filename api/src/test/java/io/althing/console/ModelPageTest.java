@@ -136,4 +136,16 @@ class ModelPageTest {
         assertThat(Page.of("console/model.jte", page)).containsSubsequence("Version v1</a> serves in ap-south",
                 "five of the metrics");
     }
+
+    @Test
+    void one_region_can_be_rolled_back_or_stopped_alone() {
+        town.live(Town.V2);
+
+        assertThat(page().inOneRegion().stream().flatMap(List::stream))
+                .filteredOn(button -> button.name().endsWith("eu-west")).hasSize(2)
+                .allSatisfy(button -> {
+                    assertThat(button.body()).contains("\"regions\":[\"eu-west\"]");
+                    assertThat(button.words()).contains("eu-west").doesNotContain("us-east");
+                }).anySatisfy(button -> assertThat(button.words()).contains("will serve digits v1", "not quarantined"));
+    }
 }

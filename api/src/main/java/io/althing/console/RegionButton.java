@@ -1,0 +1,37 @@
+package io.althing.console;
+
+import io.althing.registry.CanaryShare;
+import io.althing.registry.ModelName;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A rollback or a stop in one region.
+ *
+ * @param verb the end of its route
+ * @param words for its dialog
+ */
+public record RegionButton(String name, String verb, String body, String words) {
+
+    /** A row for each of the reader's regions that serves the model; none if the page's other buttons act in only one. */
+    static List<List<RegionButton>> of(Preview preview, ModelName model, Recall recall) {
+        if (!recall.allowed() || recall.regions().size() == 1) {
+            return List.of();
+        }
+        return preview.state().all(Table.TARGETS, model + "/").stream().filter(target -> target.stable().isPresent())
+                .filter(target -> recall.regions().isEmpty() || recall.regions().contains(target.region()))
+                .map(target -> of(preview, target, recall.only(target.region())).toList()).toList();
+    }
+
+    private static Stream<RegionButton> of(Preview preview, ServingTarget target, Recall there) {
+        Stream<RegionButton> rollbacks = Stream
+                .concat(target.canary().map(CanaryShare::version).stream(), target.stable().stream())
+                .map(version -> new RegionButton("Roll back " + version + " in " + target.region(), "rollback",
+                        there.body(version),
+                        there.with(preview, target.model(), version).words(version)));
+        return Stream.concat(rollbacks, Stream
+                .of(new RegionButton("Stop serving in " + target.region(), "stop", there.body(), there.stopWords())));
+    }
+}
