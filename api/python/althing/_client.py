@@ -10,6 +10,7 @@ import sys
 import time
 import warnings
 from collections.abc import Callable, Iterable, Mapping
+from enum import Enum
 from typing import Any
 from urllib.parse import quote
 
@@ -164,7 +165,7 @@ class Client:
             with contextlib.suppress(AlthingError):
                 for each in self._api.get("/v1/regions")["items"]:
                     if (each.get("absent") or each.get("paused")) and each["region"] not in started["scope"]:
-                        warnings.warn(f"{each['region']} is absent or on hold, so the rollout leaves it out", stacklevel=2)
+                        warnings.warn(f"{each['region']} is absent or on hold, so rollout {started['id']} leaves it out", stacklevel=2)
         return rollout_of(started)
 
     def rollout(self, rollout: Rollout | str) -> Rollout:
@@ -220,7 +221,8 @@ class Client:
     ) -> Rollback:
         """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
         path = f"/v1/models/{_segment(model)}"
-        body = {**_values.texts(_given(version=version, to=to)), **_given(reason=reason, regions=_regions(regions))}
+        names = {field: _name(name) for field, name in _given(version=version, to=to).items()}
+        body = {**names, **_given(reason=reason, regions=_regions(regions))}
         with self._api.before_change(key):
             # a read passes a partitioned region sooner than a change does
             self._api.get(path)
@@ -229,7 +231,7 @@ class Client:
         if done.remaining:
             warnings.warn(
                 f"{', '.join(done.remaining)} still serve {model} {done.version}, having served no other good version;"
-                f" `althing model stop {model}` ends that",
+                f" to serve nothing there: althing model stop {_name(model)} --regions {','.join(done.remaining)} --reason TEXT",
                 stacklevel=2,
             )
         return done
@@ -251,6 +253,8 @@ def _given(**fields: Any) -> Json:
 
 
 def _name(name: str) -> str:
+    if isinstance(name, Enum):
+        name = name.value
     if name is None or not str(name).strip("."):
         raise InvalidInput(f"'{name}' is no name; give that of a model, version or rollout")
     return str(name)

@@ -23,6 +23,8 @@ def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File
     """`own` is what an ONNX file declares, and None for other formats. If `schema` is that, the examples correct it."""
     if not isinstance(examples, Mapping) or set(examples) != {"inputs", "outputs"}:
         raise InvalidInput('give examples as {"inputs": rows, "outputs": answers}')
+    if own is not None and any(not each["shape"] for each in own.get("inputs", [])):
+        raise InvalidInput("a model with a scalar input cannot have examples; leave them out, or export that input with one value for each row")
     sides = {side: _by_name(side, examples[side], schema) for side in ("inputs", "outputs")}
     missing = [each["name"] for each in schema["inputs"] if each["name"] not in sides["inputs"]]
     if missing:
@@ -63,6 +65,8 @@ def _require_fit(sides: Json, schema: Json) -> None:
 
 def _input_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
     wanted, lengths, datatype = list(tensor["shape"][1:]), _lengths(row), tensor["datatype"]
+    if not values:
+        return "is empty; leave that example out"
     sent = lengths + [1] * (len(wanted) - len(lengths))
     if len(sent) != len(wanted) or any(length not in (-1, given) for length, given in zip(wanted, sent)):
         return f"has the shape {lengths}, and the model reads {wanted}"

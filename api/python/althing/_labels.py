@@ -21,6 +21,9 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
     cluster.follow()
     url = _address(cluster, agent)
     items = [{"model": model, **item} for item in _items(labels)]
+    for item in items:
+        if hasattr(item.get("values"), "to_dict"):
+            item["values"] = item["values"].to_dict()
     if any(item["model"] != model for item in items):
         raise InvalidInput(f"a label names another model than {model}; drop the column or key 'model'")
     body = _values.encode({"labels": items})

@@ -15,6 +15,7 @@ import urllib.error
 import urllib.request
 import uuid
 from decimal import Decimal
+from enum import Enum
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from types import SimpleNamespace
@@ -99,6 +100,15 @@ class CutsAnswers(SendsNotice):
     body = b'{"name": "m'
 
 
+class RollsBackPartly(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        self.wfile.write(b"HTTP/1.0 200 OK\r\nAlthing-Region: us-east\r\n\r\n")
+        self.wfile.write(b'{"version": "v2", "regions": ["us-east"], "remaining": ["eu-west"]}')
+
+    do_GET = do_POST
+
+
 class ClientTest(unittest.TestCase):
     def setUp(self):
         self.client = althing.Client()
@@ -144,6 +154,21 @@ class ClientTest(unittest.TestCase):
 
         labels = Series(ann=1)
         self.assertEqual([{"unit": "ann", "label": 1}], _labels._items(labels))
+
+    def test_a_rollback_advises_a_stop_only_where_the_version_remains(self):
+        with self.assertWarnsRegex(UserWarning, "model stop pay --regions eu-west --reason"):
+            self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
+
+    def test_a_name_may_come_from_an_enum(self):
+        names = Enum("Names", {"MODEL": self.model, "VERSION": "e1"}, type=str)
+        self.client.create_model(names.MODEL)
+        self.assertEqual("e1", self.client.register(names.MODEL, names.VERSION, CLASSIFIER, examples=EXAMPLES, wait=False).version)
+
+    def test_examples_that_no_region_can_send_are_refused(self):
+        for shape, rows, cause in (([], [1], "scalar input"), ([-1, -1], [[]], "is empty")):
+            schema = {side: [{"name": "x", "datatype": "FP32", "shape": shape}] for side in ("inputs", "outputs")}
+            with self.assertRaisesRegex(althing.InvalidInput, cause):
+                _examples.as_file({"inputs": rows, "outputs": [1]}, schema, schema)
 
     def proxy(self, handler=LosesAnswers):
         server = HTTPServer(("127.0.0.1", 0), handler)
