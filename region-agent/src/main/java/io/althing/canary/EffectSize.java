@@ -57,8 +57,10 @@ final class EffectSize {
         double width = halfWidth(whole, planned);
         for (int round = 0; round < ROUNDS && failing < 0.5; round++) {
             double rate = Math.min(0.5, failing + width);
-            width = halfWidth(whole + Math.max(0, rate * (1 - rate) - seen) * canarySpread / (weightSum * weightSum),
-                    planned);
+            double there = rate * (1 - rate);
+            // a range that is tuned for a difference far below the rate's deviation grows with each round
+            width = halfWidth(whole + Math.max(0, there - seen) * canarySpread / (weightSum * weightSum),
+                    Math.max(planned, StrictMath.sqrt(there) / 10));
         }
         return width;
     }

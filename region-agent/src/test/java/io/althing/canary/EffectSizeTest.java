@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -33,5 +34,17 @@ class EffectSizeTest {
             Effect effect = size.effect(totals, RATE, 0.01, bad).orElseThrow();
             return truth < effect.lowValue() || truth > effect.highValue();
         });
+    }
+
+    @Test
+    void a_canary_without_a_failure_among_thousands_has_a_narrow_range() {
+        var check = new Cells(2);
+        check.add(Arm.CANARY, 0, 5_000);
+        check.add(Arm.STABLE, 0, 495_000);
+        var size = new EffectSize();
+        size.close(check, RATE);
+
+        assertThat(size.effect(check, RATE, 0.0001, HarmDirection.INCREASE).orElseThrow().highValue())
+                .isBetween(3.0 / 5_000, 0.01);
     }
 }
