@@ -18,11 +18,13 @@ import java.util.stream.Stream;
  * @param verdict the last check's, and {@code reason} why
  * @param chart the evidence of harm check by check beside its bound, as SVG
  */
-public record Figures(String region, String verdict, String reason, List<Metric> metrics, String chart) {
+public record Figures(String region, String verdict, String reason, List<String> signals, List<Metric> metrics,
+        String chart) {
     /** An upper bound of so many times the estimate tells nothing; it usually comes from a histogram's last bucket. */
     private static final double UNBOUNDED = 20;
 
     public Figures {
+        signals = List.copyOf(signals);
         metrics = List.copyOf(metrics);
     }
 
@@ -63,7 +65,8 @@ public record Figures(String region, String verdict, String reason, List<Metric>
         Stream<Figures> silent = journey.parts().stream().filter(part -> analysed.contains(part.phase()))
                 .map(part -> part.region().value())
                 .filter(region -> agents.stream().noneMatch(page -> page.path("region").asText().equals(region)))
-                .map(region -> new Figures(region, "unknown", "its agent was not heard of late", List.of(), ""));
+                .map(region -> new Figures(region, "unknown", "its agent was not heard of late", List.of(), List.of(),
+                        ""));
         return Stream.concat(of(agents, journey.rollout().id()).stream().map(figures -> figures.in(journey)), silent)
                 .toList();
     }
@@ -72,7 +75,9 @@ public record Figures(String region, String verdict, String reason, List<Metric>
     private Figures in(Journey journey) {
         boolean left = journey.parts().stream().anyMatch(part -> (region + " ").startsWith(part.region() + " ")
                 && part.phase().equals(Words.of(RegionRollout.Phase.ROLLED_BACK)));
-        return left ? new Figures(region, "rolled back", "at its last check: " + reason, metrics, chart) : this;
+        return left
+                ? new Figures(region, "rolled back", "at its last check: " + reason, signals, metrics, chart)
+                : this;
     }
 
     private static Figures of(AgentNews agent, JsonNode analysis) {
@@ -87,7 +92,10 @@ public record Figures(String region, String verdict, String reason, List<Metric>
         return new Figures(region,
                 agent.withoutCanary(analysis.path("model").asText())
                         .orElse(analysis.path("verdict").asText().replace('-', ' ')),
-                analysis.path("reason").asText(), metrics, chart(analysis.path("path")));
+                analysis.path("reason").asText(),
+                analysis.path("signals").propertyStream()
+                        .map(signal -> signal.getKey().replace('-', ' ') + ": " + signal.getValue().asText()).toList(),
+                metrics, chart(analysis.path("path")));
     }
 
     private static String difference(JsonNode metric, boolean range) {

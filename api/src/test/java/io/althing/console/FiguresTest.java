@@ -31,4 +31,13 @@ class FiguresTest {
         assertThat(whereLessIsWorse("mean", 0).range()).isEqualTo("-0.300 to +0.100");
         assertThat(whereLessIsWorse("rate", 20).range()).isEqualTo("10.0 better to 30.0 worse");
     }
+
+    @Test
+    void a_signal_is_shown_with_its_name() throws IOException {
+        String agent = """
+                {"analyses": [{"rollout": "%s", "signals": {"drift": "age has moved"}}]}""".formatted(ROLLOUT);
+
+        assertThat(Figures.of(List.of(new JsonMapper().readTree(agent)), ROLLOUT).getFirst().signals())
+                .containsExactly("drift: age has moved");
+    }
 }

@@ -108,7 +108,7 @@ final class EarlyWarnings {
 
     /** The signals so far, in their first words. One that is over stays: a paused rollout hears of it only when it goes on. */
     Map<Finding, String> signals(RolloutAnalysis analysis) {
-        Signals.of(analysis, shown).forEach(signals::putIfAbsent);
+        Signals.of(analysis.differences(), shown).forEach(signals::putIfAbsent);
         return new EnumMap<>(signals);
     }
 

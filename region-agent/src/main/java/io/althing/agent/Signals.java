@@ -28,7 +28,7 @@ final class Signals {
 
     private Signals() {}
 
-    static Map<Finding, String> of(RolloutAnalysis analysis, AgentStatus.Outlook outlook) {
+    static Map<Finding, String> of(List<AgentStatus.Metric> metrics, AgentStatus.Outlook outlook) {
         var found = new EnumMap<Finding, String>(Finding.class);
         outlook.requests().stream().flatMap(requests -> requests.findings().stream())
                 .filter(drift -> !drift.quantity().equals(RequestWatch.SCORE) && drift.logEvidence() >= STRONG)
@@ -43,7 +43,7 @@ final class Signals {
                 .ifPresent(warning -> found.put(Finding.EARLY_WARNING, words(
                         "%.0f %% of earlier rollouts that began like this one failed: %s",
                         100 * warning.probability(), String.join(", ", warning.factors()))));
-        losses(analysis.differences()).ifPresent(losses -> found.put(Finding.RISK, losses));
+        losses(metrics).ifPresent(losses -> found.put(Finding.RISK, losses));
         return found;
     }
 

@@ -108,6 +108,8 @@ public final class StatusPage {
                     .put("tooFewUsers", Signals.unsettled(metric)));
         }
         outlook(node, analysis.outlook());
+        ObjectNode signals = node.putObject("signals");
+        Signals.of(analysis.metrics(), analysis.outlook()).forEach((signal, words) -> signals.put(word(signal), words));
     }
 
     private static List<AgentStatus.Point> thinned(List<AgentStatus.Point> path, int most) {

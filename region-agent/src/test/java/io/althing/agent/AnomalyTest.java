@@ -80,7 +80,7 @@ class AnomalyTest {
         var forest = new CheckForest(1);
         for (int check = 0; check < CHECKS; check++) {
             CheckForest.Rank rank = forest.check(new CheckCounts(check + 1, 0, 0, List.of(counts.apply(check))));
-            if (Signals.of(analysis, new AgentStatus.Outlook(Optional.empty(), rank, Optional.empty()))
+            if (Signals.of(analysis.differences(), new AgentStatus.Outlook(Optional.empty(), rank, Optional.empty()))
                     .containsKey(Finding.ANOMALY)) {
                 return check;
             }

@@ -62,7 +62,7 @@ class SignalsTest {
         analysis.enter(0, 5_000, new AgentTime(0, Instant.EPOCH));
         analysis.check(new ArmWindows(arm(10_000, 950_000), arm(errors, right)),
                 new AgentTime(1_000_000_000L, Instant.EPOCH.plusSeconds(1)));
-        return Signals.of(analysis,
+        return Signals.of(analysis.differences(),
                 new AgentStatus.Outlook(Optional.empty(), CheckForest.Rank.NONE, requests));
     }
 
