@@ -95,9 +95,17 @@ record Preview(RegistryState state, Actor reader) {
                         + back.filter(event -> version.isEmpty()).map(event -> " that is " + event.version()).orElse("")
                         + ": "
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
-                        + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted);
+                        + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted, "");
             }
         };
+    }
+
+    /** The rollouts that a stop in these regions would end in all of theirs. */
+    String stop(ModelName model, List<Region> regions) {
+        return !regions.isEmpty()
+                && outcome(new Command.StopServing(model, regions, REASON)) instanceof Outcome.Accepted accepted
+                        ? endedRollouts(accepted, " in all its regions")
+                        : "";
     }
 
     private boolean served(ModelName model) {
@@ -142,12 +150,13 @@ record Preview(RegistryState state, Actor reader) {
                 REASON)) instanceof Outcome.Accepted;
     }
 
-    private String endedRollouts(Outcome.Accepted accepted) {
+    private String endedRollouts(Outcome.Accepted accepted, String where) {
         return events(accepted, Event.RolloutMoved.class)
                 .filter(move -> move.state().ended() || move.state() == Rollout.State.ROLLING_BACK)
                 .flatMap(move -> state.get(Table.ROLLOUTS, move.rollout().value()).stream())
                 .filter(rollout -> !rollout.state().ended())
-                .map(rollout -> " The rollout of " + rollout.model() + " " + rollout.version() + " ends.").distinct()
+                .map(rollout -> " The rollout of " + rollout.model() + " " + rollout.version() + " ends" + where + ".")
+                .distinct()
                 .collect(Collectors.joining());
     }
 

@@ -26,10 +26,11 @@ import java.util.stream.Stream;
  * @param served the stable versions and canaries of all regions
  * @param effects what a rollback of each of them would do now, and one that names no version
  * @param bases  of the micro-versions that are stable somewhere
+ * @param onStop what else a stop would end now
  */
 public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments,
         List<VersionId> served,
-        Map<Optional<VersionId>, String> effects, List<VersionId> bases) {
+        Map<Optional<VersionId>, String> effects, List<VersionId> bases, String onStop) {
     public Recall {
         regions = List.copyOf(regions);
         served = List.copyOf(served);
@@ -77,12 +78,13 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                                 .allMatch(own -> own.include(model) && own.include(Segment.mainModel(state, model)))
                         && (named.isEmpty() || !present.isEmpty()),
                 present, Segment.heldBy(state, model).map(Segment::model),
-                !Segment.of(state, model).isEmpty(), served, effects, bases);
+                !Segment.of(state, model).isEmpty(), served, effects, bases, preview.stop(model, present));
     }
 
-    /** A copy for one region, which knows no effects yet. */
-    Recall only(Region region) {
-        return new Recall(allowed, List.of(region), main, segments, served, Map.of(), bases);
+    /** A copy for one region, which knows no effects of rollbacks yet. */
+    Recall only(Preview preview, ModelName model, Region region) {
+        return new Recall(allowed, List.of(region), main, segments, served, Map.of(), bases,
+                preview.stop(model, List.of(region)));
     }
 
     /** A copy that also knows what a rollback of this version would do, if no region serves it. */
@@ -90,7 +92,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         Map<Optional<VersionId>, String> more = new HashMap<>(effects);
         more.computeIfAbsent(Optional.of(version),
                 named -> preview.rollback(model, named, regions) + preview.wayBack(model, served, version, regions));
-        return new Recall(allowed, regions, main, segments, served, more, bases);
+        return new Recall(allowed, regions, main, segments, served, more, bases, onStop);
     }
 
     /** What a rollback of the newest version is asked for with. */
@@ -150,7 +152,8 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 + main.map(model -> ", and its users return to their next segment or to " + model)
                         .orElse(", and requests for it fail")
                 + (segments ? ". Its segments are stopped too" : "")
-                + ". Its open rollouts end there, and only a new one serves it again. A stop is not a quarantine.";
+                + ". Its open rollouts end there, and only a new one serves it again. A stop is not a quarantine."
+                + onStop;
     }
 
     private String ofSegments() {

@@ -22,7 +22,7 @@ public record RegionButton(String name, String verb, String body, String words) 
         }
         return preview.state().all(Table.TARGETS, model + "/").stream().filter(target -> target.stable().isPresent())
                 .filter(target -> recall.regions().isEmpty() || recall.regions().contains(target.region()))
-                .map(target -> of(preview, target, recall.only(target.region())).toList()).toList();
+                .map(target -> of(preview, target, recall.only(preview, model, target.region())).toList()).toList();
     }
 
     private static Stream<RegionButton> of(Preview preview, ServingTarget target, Recall there) {

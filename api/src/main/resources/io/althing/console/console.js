@@ -189,7 +189,7 @@ function ask(button) {
   words.required = 'required' in button.dataset;
   offerRegions(button.dataset);
   shownEnds = button.dataset.ends?.trim() ?? '';
-  dialog.querySelector('#ask-subject').textContent = [...content.querySelectorAll('h1 a')].map(link => link.textContent).join(' ') || (button.dataset.post.match(/^\/v1\/models\/([^/]+)/)?.[1] ?? '');
+  dialog.querySelector('#ask-subject').textContent = [...content.querySelectorAll('h1 a')].map(link => link.textContent).join(' ') || ((button.dataset.version ?? button.dataset.post).match(/^\/v1\/models\/([^/]+)/)?.[1] ?? '');
   warnInDialog();
   dialog.showModal();
   words.focus();

@@ -148,4 +148,13 @@ class ModelPageTest {
                     assertThat(button.words()).contains("eu-west").doesNotContain("us-east");
                 }).anySatisfy(button -> assertThat(button.words()).contains("will serve digits v1", "not quarantined"));
     }
+
+    @Test
+    void a_stop_in_one_region_says_that_it_ends_the_rollout_in_those_that_wait_for_it() {
+        town.advance(town.rollout(Town.V2, Town.US, Town.EU), Town.US);
+
+        assertThat(page().inOneRegion().stream().map(List::getLast))
+                .filteredOn(button -> button.words().contains("The rollout of digits v2 ends in all its regions"))
+                .extracting(RegionButton::name).containsExactly("Stop serving in us-east");
+    }
 }
