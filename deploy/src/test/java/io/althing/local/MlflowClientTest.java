@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** MLflow's Python client against three nodes, over TLS. */
+@Tag("long")
 class MlflowClientTest {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final List<Region> REGIONS = List.of(new Region("us-east"), new Region("eu-west"),
