@@ -84,26 +84,31 @@ final class UnfreezeCommand implements Callable<Integer> {
 
     private static Optional<JsonNode> only(ApiClient client, List<String> models) {
         List<JsonNode> all = remaining(client).path("items").valueStream().toList();
-        if (all.size() > 1) {
-            List<Predicate<JsonNode>> wanted = models.stream().map(name -> freezesOf(client, name)).toList();
-            List<JsonNode> theirs = all.stream().filter(each -> wanted.stream().anyMatch(model -> model.test(each)))
-                    .toList();
-            if (theirs.isEmpty() && !models.isEmpty()) {
-                models.stream().filter(name -> !name.endsWith("*"))
-                        .forEach(name -> client.need(ApiRequest.get("/v1/models/" + name)));
-                throw UserError.notNow(
-                        "no freeze holds " + String.join(", ", models) + "; `althing freeze --list` shows the freezes");
-            }
-            if (theirs.size() == 1) {
-                return Optional.of(theirs.getFirst());
-            }
+        if (all.size() <= 1) {
+            return all.stream().findFirst();
         }
-        if (all.size() > 1) {
-            throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID"
-                    + (models.isEmpty() ? "" : " --models '" + String.join(",", models) + "'") + "`:\n"
-                    + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
+        List<Predicate<JsonNode>> wanted = models.stream().map(name -> freezesOf(client, name)).toList();
+        List<JsonNode> theirs = all.stream().filter(each -> wanted.stream().anyMatch(model -> model.test(each)))
+                .toList();
+        if (theirs.size() == 1) {
+            return Optional.of(theirs.getFirst());
         }
-        return all.stream().findFirst();
+        if (theirs.isEmpty() && !models.isEmpty()) {
+            throw notFrozen(client, models);
+        }
+        throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID"
+                + (models.isEmpty() ? "" : " --models '" + String.join(",", models) + "'") + "`:\n"
+                + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
+    }
+
+    private static UserError notFrozen(ApiClient client, List<String> models) {
+        return models.stream().filter(
+                name -> !name.endsWith("*") && client.send(ApiRequest.get("/v1/models/" + name)).status() == 404)
+                .findFirst()
+                .map(name -> UserError.notFound(ExitCode.USAGE,
+                        "there is no model '" + name + "'; see `althing model list`"))
+                .orElseGet(() -> UserError.notNow(ExitCode.USAGE, "no freeze holds " + String.join(", ", models)
+                        + "; `althing freeze --list` shows the freezes"));
     }
 
     /** For a pattern, those that may hold one of its models. */

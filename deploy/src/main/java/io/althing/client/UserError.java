@@ -37,9 +37,9 @@ public class UserError extends RuntimeException {
         return new UserError(exitCode, ErrorKind.NOT_FOUND, message);
     }
 
-    /** The cluster's state does not allow it. */
-    public static UserError notNow(String message) {
-        return new UserError(ExitCode.REFUSED, ErrorKind.NOT_NOW, message);
+    /** @param exitCode for a script that has not asked for detailed ones */
+    public static UserError notNow(int exitCode, String message) {
+        return new UserError(exitCode, ErrorKind.NOT_NOW, message);
     }
 
     /** A mistake on the command line or in a file it names. */

@@ -146,5 +146,6 @@ class FreezeCommandTest {
 
         assertThat(Stream.of("iris", "ir*", "irsi")
                 .map(name -> run("unfreeze", "--detailed-exit-codes", "--models=" + name))).containsExactly(8, 8, 7);
+        assertThat(Stream.of("iris", "irsi", "i ris").map(name -> run("unfreeze", "--models=" + name))).containsOnly(2);
     }
 }

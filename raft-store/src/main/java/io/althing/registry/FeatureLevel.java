@@ -168,7 +168,7 @@ public final class FeatureLevel {
     /** From this level on, a stop ends the watch of users after a rollback, and a watch that is cut short has no verdict. */
     public static final int UNKNOWN_RECOVERY = 29;
 
-    /** From this level on, the limit of running rollouts holds however many requests await approval. */
+    /** From this level on, the limit of running rollouts holds however many requests await approval, and a wait names the region to take out. */
     public static final int MANY_REQUESTS = 30;
 
     private static final int OF_BUILD = Math.max(MANY_REQUESTS, CommandRules.newest(Command.class));
