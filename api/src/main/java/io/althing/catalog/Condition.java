@@ -83,6 +83,16 @@ public final class Condition {
         return Optional.of(value).filter(text -> operator.startsWith("=") && number.isEmpty() && Index.lists(text));
     }
 
+    /** It holds for no number below this one. */
+    Optional<BigDecimal> lowest() {
+        return number.filter(bound -> operator.startsWith(">") || operator.startsWith("="));
+    }
+
+    /** It holds for no number above this one. */
+    Optional<BigDecimal> highest() {
+        return number.filter(bound -> operator.startsWith("<") || operator.startsWith("="));
+    }
+
     static boolean all(List<Condition> conditions, Map<String, String> values) {
         return conditions.stream().allMatch(condition -> Optional.ofNullable(values.get(condition.name))
                 .filter(condition::holds).isPresent());

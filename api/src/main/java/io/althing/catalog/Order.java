@@ -49,6 +49,11 @@ public record Order(By by, String metric, boolean descending) {
         return position.startsWith(mark());
     }
 
+    /** Stands for the rank of a version that lacks the metric. */
+    String withoutMetric() {
+        return descending ? "!" : "~";
+    }
+
     /** What each position in this order begins with. */
     String mark() {
         return this + "\n";

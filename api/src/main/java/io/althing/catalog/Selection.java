@@ -5,10 +5,12 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +20,8 @@ import java.util.stream.Stream;
 final class Selection<T> {
     /** Seconds and milliseconds of a {@link #position}. */
     private static final Pattern TIME = Pattern.compile("0{4}([0-9]{15})1([0-9]{3})");
+
+    private static final int AT_ONCE = 16;
 
     private final Order order;
     private final Optional<String> after;
@@ -87,8 +91,26 @@ final class Selection<T> {
      */
     boolean filledFrom(RegistryState state, LongFunction<Stream<Index.Dated>> list, Period period,
             Consumer<String> each) {
-        return order.equals(Order.NEWEST_FIRST) && Index.complete(state)
-                && filledInAnyOrder(list, period, each);
+        return order.by() == Order.By.CREATED && Index.complete(state)
+                && (order.descending()
+                        ? filledInAnyOrder(list, period, each)
+                        : oldestFirst(list, period.since().map(Index::millis).orElse(0L),
+                                period.until().map(Index::millis).orElse(Long.MAX_VALUE), Index.limited(size, each)));
+    }
+
+    /** The list runs only backwards, so a long span of time is halved until its parts can be read whole. False as soon as {@code each} is. */
+    private boolean oldestFirst(LongFunction<Stream<Index.Dated>> list, long from, long to, Predicate<String> each) {
+        if (!wants(position(Instant.ofEpochMilli(from)), position(Instant.ofEpochMilli(to).plusMillis(1)))) {
+            return true;
+        }
+        List<Index.Dated> part = list.apply(to).takeWhile(entry -> entry.millis() >= from)
+                .limit(from == to ? Long.MAX_VALUE : AT_ONCE).toList();
+        if (from == to || part.size() < AT_ONCE) {
+            return part.stream().map(Index.Dated::key).allMatch(each);
+        }
+        long last = part.getFirst().millis();
+        long middle = from + (last - from) / 2;
+        return oldestFirst(list, from, middle, each) && oldestFirst(list, middle + 1, last, each);
     }
 
     /** Like {@link #filledFrom}, for a list that may be short enough to be read whole. */

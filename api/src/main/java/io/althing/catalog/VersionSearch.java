@@ -3,6 +3,7 @@ package io.althing.catalog;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Hint;
 import io.althing.registry.Index;
+import io.althing.registry.MetricIndex;
 import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
@@ -13,9 +14,7 @@ import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
-import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,17 +104,28 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                             .collect(Collectors.joining(" ")));
             Stream<String> prefixes = model.isPresent() || needsAllModels(state)
                     ? Stream.of(ofModel)
-                    : TableScan.of(state, Table.MODELS, "")
+                    : models(state, selection)
                             .filter(row -> mayContribute(state, row, selection)).map(row -> row.name() + "/");
             prefixes.forEach(prefix -> state.scan(Table.VERSIONS, prefix, Optional.empty(), hint)
                     .map(RegistryState.Row::value).forEach(each));
         }
     }
 
-    /** Then one scan is quicker than one for each model. With an index, the newest first are scanned only if few match. */
+    /** In an order by name they come in that order, so that a full page spares the rest. */
+    private Stream<Model> models(RegistryState state, Selection<ModelVersion> selection) {
+        if (order.by() != Order.By.NAME) {
+            return TableScan.of(state, Table.MODELS, "");
+        }
+        List<String> names = TableScan.keys(state, Table.MODELS, "", Optional.empty()).toList();
+        return (order.descending() ? names.reversed() : names).stream()
+                .filter(each -> selection.wants(each + " ", each + " ~"))
+                .flatMap(each -> state.get(Table.MODELS, each).stream());
+    }
+
+    /** Then one scan is quicker than one for each model. With an index, an order by time is scanned only if few match. */
     private boolean needsAllModels(RegistryState state) {
         return created.equals(Period.ALWAYS)
-                && (order.by() == Order.By.METRIC || (order.equals(Order.NEWEST_FIRST) && Index.complete(state)));
+                && (order.by() == Order.By.METRIC || (order.by() == Order.By.CREATED && Index.complete(state)));
     }
 
     /** Whether the index has named all candidates. */
@@ -140,15 +150,17 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                 return true;
             }
         }
+        if (Index.METRICS.complete(state) && !Index.isSmall(state, model)
+                && new MetricCandidates(new MetricIndex(state), ofModel, metrics, order).named(selection, each)) {
+            return true;
+        }
         return selection.filledFrom(state, from -> Index.versions(state, Index.Time.CREATED, model, from), created,
                 each);
     }
 
     /** The registry's time never goes back, so a model's versions were created between its creation and its last update. */
     private boolean mayContribute(RegistryState state, Model row, Selection<ModelVersion> selection) {
-        if (order.by() == Order.By.NAME && !selection.wants(row.name() + " ", row.name() + " ~")) {
-            return false;
-        }
+
         Instant last = state.get(Table.MODEL_DETAILS, row.name().value()).map(ModelDetails::updatedAt)
                 .orElse(Instant.MAX);
         return created.meets(row.createdAt(), last) && (order.by() != Order.By.CREATED
@@ -176,14 +188,8 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
             case NAME -> byName;
             case CREATED -> Selection.position(version.createdAt()) + byName;
             case METRIC -> Optional.ofNullable(version.metrics().get(order.metric())).flatMap(Condition::number)
-                    .map(VersionSearch::position).orElse(order.descending() ? "!" : "~")
+                    .map(MetricIndex::rank).orElse(order.withoutMetric())
                     + Selection.position(version.createdAt()) + byName;
         };
-    }
-
-    /** The bits of a double sort as it does, once the sign is flipped, and all bits of a negative one. */
-    private static String position(BigDecimal number) {
-        long bits = Double.doubleToLongBits(number.doubleValue());
-        return HexFormat.of().toHexDigits(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
     }
 }

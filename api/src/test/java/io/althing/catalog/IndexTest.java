@@ -35,8 +35,10 @@ import io.althing.store.Applier;
 import io.althing.store.LogRecord;
 import io.althing.store.MemoryKeyValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -63,6 +65,7 @@ class IndexTest {
     private final class Reading implements RegistryState {
         private final boolean indexed;
         private int rows;
+        private int versions;
 
         Reading(boolean indexed) {
             this.indexed = indexed;
@@ -71,6 +74,7 @@ class IndexTest {
         @Override
         public <T> Optional<T> get(Table<T> table, String key) {
             rows++;
+            versions += table.equals(Table.VERSIONS) ? 1 : 0;
             return state.get(table, key).filter(row -> indexed || !table.equals(Table.INDEX_PROGRESS));
         }
 
@@ -78,6 +82,7 @@ class IndexTest {
         public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
             List<Row<T>> found = state.range(table, prefix, after, limit);
             rows += found.size();
+            versions += table.equals(Table.VERSIONS) ? found.size() : 0;
             return found;
         }
     }
@@ -98,6 +103,9 @@ class IndexTest {
                 assertThat(state.all(Table.INDEX, "code/")).isEmpty();
                 does(Town.node(Town.AP), new Command.RaiseFeatureLevel(FeatureLevel.STAGES));
                 assertThat(state.all(Table.INDEX, "stage/")).isEmpty();
+                IntStream.rangeClosed(FeatureLevel.STAGES + 1, FeatureLevel.METRICS)
+                        .forEach(level -> does(Town.node(Town.AP), new Command.RaiseFeatureLevel(level)));
+                assertThat(state.all(Table.INDEX, "metric/")).isEmpty();
             }
             does(Town.OPERATOR, new CatalogCommand.EditVersion(DIGITS, version(i * 17 + 1), Optional.of("new"), tags(0),
                     List.of()));
@@ -136,7 +144,24 @@ class IndexTest {
                 Optional.empty(), Optional.of(number % 15 + "abcdef"), new TreeMap<>());
         does(Town.OPERATOR,
                 new CatalogCommand.AddVersion(model, Optional.empty(), "", usual.artifacts(), usual.ioSchema(), lineage,
-                        new TreeMap<>(), Origin.NONE, tags(number)));
+                        metrics(number), Origin.NONE, tags(number)));
+    }
+
+    private static SortedMap<String, String> metrics(int number) {
+        SortedMap<String, String> metrics = new TreeMap<>(
+                Map.of("gain", (number * 37 % 1000 - 500) + "e-3", "fold", "" + number % 5));
+        if (number % 10 == 0) {
+            metrics.put("gain/rare", number % 100 == 0 ? "NaN" : "0." + number);
+        }
+        IntStream.range(0, number % 150 == 0 ? 30 : 0).forEach(label -> metrics.put("f1_" + label, "1"));
+        return metrics;
+    }
+
+    private static VersionSearch byMetrics(String model, String conditions, String order) {
+        return new VersionSearch(Optional.of(model).filter(name -> !name.isEmpty()).map(ModelName::new),
+                Optional.empty(), List.of(), Set.of(),
+                Stream.of(conditions.split(" ")).filter(text -> !text.isEmpty()).map(Condition::onMetric).toList(),
+                List.of(), MadeOf.ANYTHING, Period.ALWAYS, Order.of(order));
     }
 
     /** Three entries share a millisecond. */
@@ -179,7 +204,8 @@ class IndexTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', '', newest, 0", "digits, '', newest, 100", "'', set=a/0, newest, 0", "digits, set=a/0, name, 100"})
+    @CsvSource({"'', '', newest, 0", "digits, '', newest, 100", "'', '', oldest, 0", "digits, '', oldest, 100",
+            "'', set=a/0, newest, 0", "digits, set=a/0, name, 100"})
     void a_page_of_versions_is_the_same_as_without_the_index_and_reads_a_part_of_them(String model, String tag,
             String order, int since) {
         var search = new VersionSearch(Optional.of(model).filter(name -> !name.isEmpty()).map(ModelName::new),
@@ -202,6 +228,25 @@ class IndexTest {
                         Optional.ofNullable(code)),
                 Period.ALWAYS, Order.of(order));
         pagesAreTheSame(VERSIONS / 4, (rows, after) -> search.page(rows, after, 20));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', metric:gain", "digits, '', metric:gain:asc", "'', '', metric:fold",
+            "'', '', metric:gain/rare:asc", "digits, gain>=0.4, newest",
+            "'', gain>-0.05 gain<=0.05, name", "'', fold=2.0, metric:gain", "'', gain/rare!=0.1, oldest",
+            "'', f1_7, newest", "'', missing, newest"})
+    void a_search_by_metrics_begins_with_few_rows_and_has_the_same_pages_as_without_the_index(String model,
+            String conditions, String order) {
+        VersionSearch search = byMetrics(model, conditions, order);
+        var first = new Reading(true);
+        search.page(first, Optional.empty(), 5);
+        assertThat(first.versions).isLessThan(VERSIONS / 4);
+        Optional<String> after = Optional.empty();
+        do {
+            Found<VersionEntry> page = search.page(state, after, 190);
+            assertThat(page).isEqualTo(search.page(new Reading(false), after, 190));
+            after = page.next();
+        } while (after.isPresent());
     }
 
     @Test

@@ -28,7 +28,9 @@ public final class Index {
             row -> row instanceof VersionDetails version && version.stage() != DeclaredStage.NONE
                     ? List.of(inStage(version.stage()))
                     : List.of());
-    public static final List<Part> PARTS = List.of(CATALOG, ORIGINS, STAGES);
+    public static final Part METRICS = new Part("metrics", FeatureLevel.METRICS, List.of(Table.VERSIONS),
+            row -> MetricIndex.places(((ModelVersion) row).metrics()));
+    public static final List<Part> PARTS = List.of(CATALOG, ORIGINS, STAGES, METRICS);
 
     /** Git's shortest abbreviation; commits that begin alike share a list. */
     private static final Pattern COMMIT_START = Pattern.compile("^[0-9A-Za-z]{4}");
@@ -201,11 +203,16 @@ public final class Index {
      */
     public static boolean fills(int pageSize, Stream<String> keys, Consumer<String> each) {
         // an iterator would take a whole batch of keys before the page can end the list
+        return keys.allMatch(limited(pageSize, each));
+    }
+
+    /** Hands on keys, and answers false once it is time to give up as {@link #fills} does. */
+    public static Predicate<String> limited(int pageSize, Consumer<String> each) {
         var left = new AtomicLong(10_000 + 2L * pageSize);
-        return keys.allMatch(key -> {
+        return key -> {
             each.accept(key);
             return left.decrementAndGet() > 0;
-        });
+        };
     }
 
     private static Stream<Dated> newestFirst(RegistryState state, String prefix, long from) {
