@@ -208,16 +208,25 @@ public final class ConsoleResource implements Resource {
 
     private List<StoryLine> latest() {
         try {
-            List<EntryRecord> all = search.find(new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST,
-                    Optional.empty(), 5 * RECENT)).entries();
+            List<EntryRecord> all = newest(RECENT);
             // a client with a bad token would displace the changes within minutes
-            List<EntryRecord> changes = all.stream()
-                    .filter(entry -> !(codec.events(entry.bytes()).getFirst() instanceof Event.OfNode)).limit(RECENT)
-                    .toList();
-            return (changes.isEmpty() ? all : changes).stream().limit(RECENT).map(this::line).toList();
+            List<EntryRecord> changes = all.stream().allMatch(this::isChange)
+                    ? all
+                    : newest(5 * RECENT).stream().filter(this::isChange).limit(RECENT).toList();
+            return (changes.isEmpty() ? all : changes).stream().map(this::line).toList();
         } catch (ColdStoreFault away) {
             return StoryLine.bare(unread(away));
         }
+    }
+
+    private List<EntryRecord> newest(int entries) {
+        return search
+                .find(new AuditSearch.Query(EntryFilter.ALL, AuditSearch.Order.NEWEST_FIRST, Optional.empty(), entries))
+                .entries();
+    }
+
+    private boolean isChange(EntryRecord entry) {
+        return !(codec.events(entry.bytes()).getFirst() instanceof Event.OfNode);
     }
 
     /** One row, as of the newest entry, in place of a story: the way to an abort does not depend on a cold store. */

@@ -24,6 +24,7 @@ import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -109,9 +110,10 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
             for (int scanned = 0; scanned < SCAN; scanned += query.limit()) {
                 AuditSearch.Page page = log
                         .find(new AuditSearch.Query(query.filter(), query.order(), start, query.limit()));
+                Map<Long, List<Line>> lines = store.read(new Consistency.Local(), state -> page.entries().stream()
+                        .collect(Collectors.toMap(EntryRecord::index, entry -> wanted(state, entry)))).join().value();
                 for (EntryRecord entry : page.entries()) {
-                    List<Line> more = store.read(new Consistency.Local(), state -> wanted(state, entry)).join()
-                            .value();
+                    List<Line> more = lines.getOrDefault(entry.index(), List.of());
                     if (!more.isEmpty() && found.size() >= PAGE) {
                         return with(found, Optional.of(entry.index()), "");
                     }

@@ -104,8 +104,10 @@ public final class Regions {
     /** What the region may still serve against its target: what it last reported, and versions that it never confirmed. */
     public static List<VersionId> lingering(RegistryState state, ServingTarget target) {
         long reported = target.actual().map(ServingTarget.Actual::index).orElse(0L);
-        Optional<VersionId> unconfirmed = Rollbacks.latest(state, target.model())
-                .filter(r -> !target.confirmed() && !target.names(r.version()))
+        Optional<VersionId> unconfirmed = (target.confirmed()
+                ? Optional.<Rollout>empty()
+                : Rollbacks.latest(state, target.model()))
+                .filter(r -> !target.names(r.version()))
                 .filter(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region()))
                         .filter(p -> p.step() >= 0 && reported < p.revision()
                                 && !p.findings().contains(Finding.INVALID))
