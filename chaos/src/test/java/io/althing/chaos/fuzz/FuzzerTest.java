@@ -23,12 +23,22 @@ class FuzzerTest {
 
     @Test
     void whatever_callers_ask_breaks_no_promise() throws Exception {
-        System.out.println("./althing chaos fuzz --seed " + seed + " --commands " + COMMANDS);
+        breaksNoPromise(COMMANDS / 4);
+    }
+
+    @Test
+    @Tag("long")
+    void many_more_commands_break_no_promise() throws Exception {
+        breaksNoPromise(COMMANDS);
+    }
+
+    private void breaksNoPromise(long commands) throws Exception {
+        System.out.println("./althing chaos fuzz --seed " + seed + " --commands " + commands);
         var fuzzer = new Fuzzer(seed, life -> !life.weeks() && !life.ofSegments());
-        fuzzer.run(COMMANDS, 2);
+        fuzzer.run(commands, 2);
         List<FuzzFinding> findings = fuzzer.findings().stream().limit(3).map(Fuzzer::shortened).toList();
         assertThat(findings).isEmpty();
-        assertThat(fuzzer.commands()).isGreaterThanOrEqualTo(COMMANDS);
+        assertThat(fuzzer.commands()).isGreaterThanOrEqualTo(commands);
     }
 
     @Test
