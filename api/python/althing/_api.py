@@ -89,12 +89,16 @@ class Api:
         end = time.monotonic() + self._patience
         causes: dict[str, str] = {}
         unknown = key in self._unsettled
+        not_before: dict[str, float] = {}
         while True:
             first = not causes
             worth_repeating = False
             self._cluster.follow()
             for region, api in sorted(self._cluster.apis.items(), key=lambda each: each[0] != self.region):
                 place = f"{region} at {api}"
+                if time.monotonic() < not_before.get(place, 0):
+                    worth_repeating = True
+                    continue
                 try:
                     answer = send(api.rstrip("/"), first)
                 except NotSent as error:
@@ -122,6 +126,8 @@ class Api:
                 causes[place] = answer.json["detail"] if by_node else _of_proxy(answer.status)
                 unknown |= answer.status >= 500 and not (by_node and answer.status in _BUSY)
                 worth_repeating |= passing
+                if passing:
+                    not_before[place] = min(end, time.monotonic() + answer.retry_after)
             if not worth_repeating or time.monotonic() >= end:
                 raise self._given_up(causes, key if unknown else None)
             time.sleep(_PAUSE_SECONDS)

@@ -42,6 +42,7 @@ class Answer:
     status: int
     json: dict[str, Any]
     named: bool
+    retry_after: int = 0
 
 
 def exchange(
@@ -57,7 +58,9 @@ def exchange(
         except (ConnectionError, ssl.SSLError):
             pass  # a server that refuses a body may say why before it has read all
         response = connection.getresponse()
-        answer = Answer(response.status, _object(response.read()), bool(response.getheader("Althing-Region")))
+        pause = re.fullmatch(r"[0-9]{1,9}", response.getheader("Retry-After", "").strip())
+        named = bool(response.getheader("Althing-Region"))
+        answer = Answer(response.status, _object(response.read()), named, int(pause[0]) if pause else 0)
         # without a length, a connection that breaks looks like the body's end
         if response.status < 300 and (answer.named or "json" in response.getheader("Content-Type", "")) and not answer.json:
             raise Unanswered("the answer is cut short")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import warnings
 from collections.abc import Iterable
 from typing import Any
 
@@ -59,6 +60,8 @@ def _items(labels: Any) -> list[dict[str, Any]]:
     if hasattr(labels, "items"):
         if "requestId" in labels or "unit" in labels:
             return [dict(labels.items())]
+        if "label" in labels and type(labels) is dict and len(labels) <= 3:
+            warnings.warn("'label' is taken for a request's id; a single item needs the key 'requestId' or 'unit'", stacklevel=4)
         by = "unit" if getattr(getattr(labels, "index", None), "name", None) == "unit" else "requestId"
         return [{by: name, "label": label} for name, label in labels.items()]
     if isinstance(labels, Iterable):

@@ -72,6 +72,17 @@ class LosesAnswers(BaseHTTPRequestHandler):
         http(US["api"] + self.path, self.rfile.read(int(self.headers["Content-Length"])), headers)
 
 
+class LimitsRate(BaseHTTPRequestHandler):
+    asked = 0
+
+    def do_POST(self):
+        LimitsRate.asked += 1
+        self.rfile.read(int(self.headers["Content-Length"]))
+        self.send_response(429)
+        self.send_header("Retry-After", "60")
+        self.end_headers()
+
+
 class InMaintenance(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
@@ -147,6 +158,14 @@ class ClientTest(unittest.TestCase):
     def test_a_notice_has_changed_nothing_but_a_cut_answer_may_have(self):
         self.assertRaises(althing.Unavailable, self.client_of(self.proxy(SendsNotice)).create_model, self.model)
         self.assertRaises(althing.OutcomeUnknown, self.client_of(self.proxy(CutsAnswers)).create_model, self.model)
+
+    def test_a_region_that_asks_for_a_pause_is_asked_again_only_at_the_end_of_the_patience(self):
+        client = self.client_of(self.proxy(LimitsRate), patience=1.2)
+        self.assertRaises(althing.Unavailable, client.create_model, self.model)
+        self.assertLessEqual(LimitsRate.asked, 2)
+
+    def test_a_single_label_without_an_id_gets_a_warning(self):
+        self.assertWarnsRegex(UserWarning, "requestId", _labels._items, {"request_id": "8", "label": 0})
 
     def test_a_series_with_the_index_unit_has_labels_by_user(self):
         class Series(dict):
