@@ -109,11 +109,14 @@ public final class Words {
         return lines;
     }
 
-    /** The sentences for all events of an entry. An abort that changes no traffic, as of a rejected request, rolls no region back. */
+    /** The sentences for all events of an entry. An abort rolls back only the regions whose traffic it changes. */
     public static List<String> ofEntry(List<Event> events) {
-        boolean unchanged = events.stream().noneMatch(Event.TargetChanged.class::isInstance) && events.stream()
+        boolean abort = events.stream()
                 .anyMatch(event -> event instanceof Event.RolloutMoved e && e.state() == Rollout.State.ABORTED);
-        return of(events.stream().filter(event -> !(unchanged && event instanceof Event.RegionRolledBack)).toList());
+        return of(events.stream().filter(event -> !(abort && event instanceof Event.RegionRolledBack left
+                && events.stream().noneMatch(
+                        other -> other instanceof Event.TargetChanged target && target.region().equals(left.region()))))
+                .toList());
     }
 
     private static String in(Optional<GitCommit> commit) {

@@ -546,8 +546,11 @@ document.addEventListener('click', async event => {
   if (button && 'signOut' in button.dataset) signOut(button);
   if (button?.dataset.verify) {
     content.dataset.still = 'yes';
-    verification = verification.catch(() => {})
-      .then(async () => (await import(button.dataset.program)).verify(Number(button.dataset.verify), document.querySelector('#verification')));
+    const steps = document.querySelector('#verification');
+    verification = verification.catch(() => {}).then(() => import(button.dataset.program)).then(
+      program => program.verify(Number(button.dataset.verify), steps),
+      () => steps.replaceChildren(Object.assign(document.createElement('li'),
+        { textContent: 'Not verified: the node does not answer. Reload the page when it is back.' })));
   }
 });
 // a key that is held would answer a question that nobody has read yet

@@ -36,7 +36,8 @@ class WordsTest {
         RolloutId begun = town.rollout(Town.V3);
         town.advance(begun, Town.AP);
         town.does(Town.OPERATOR, new Command.AbortRollout(begun, "slow"));
-        assertThat(Words.ofEntry(town.last())).anyMatch(line -> line.startsWith("ap-south rolled back"));
+        assertThat(Words.ofEntry(town.last())).filteredOn(line -> line.contains(" rolled back")).singleElement()
+                .asString().startsWith("ap-south");
     }
 
     @Test

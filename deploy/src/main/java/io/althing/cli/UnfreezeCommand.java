@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,10 +69,12 @@ final class UnfreezeCommand implements Callable<Integer> {
 
     /** The segments that the freeze holds only because it names one of these models. */
     private static List<String> released(ApiClient client, String id, List<String> models) {
-        List<String> named = remaining(client).path("items").valueStream()
-                .filter(each -> Views.text(each, "id").equals(id))
-                .flatMap(each -> each.path("models").valueStream()).map(JsonNode::asText).toList();
-        var own = new Actor.Limits(named, List.of());
+        List<JsonNode> freeze = remaining(client).path("items").valueStream()
+                .filter(each -> Views.text(each, "id").equals(id)).toList();
+        Function<String, Stream<String>> field = name -> freeze.stream().flatMap(each -> each.path(name).valueStream())
+                .map(JsonNode::asText);
+        List<String> named = field.apply("models").toList();
+        var own = new Actor.Limits(Stream.concat(named.stream(), field.apply("except")).toList(), List.of());
         return models.stream().filter(model -> named.contains(model) && !model.endsWith("*"))
                 .flatMap(model -> client.need(ApiRequest.get("/v1/models/" + model + "/segments")).json().path("items")
                         .valueStream())
