@@ -36,7 +36,8 @@ record MetricCandidates(MetricIndex index, String prefix, List<Condition> condit
     }
 
     private boolean few(Consumer<String> each) {
-        for (String metric : conditions.stream().map(Condition::name).distinct().toList()) {
+        for (String metric : conditions.stream().map(Condition::name).filter(name -> !name.equals(order.metric()))
+                .distinct().toList()) {
             List<String> keys = index.between(metric, lowest(metric), highest(metric)).limit(MANY).toList();
             if (keys.size() < MANY) {
                 keys.forEach(each);

@@ -234,7 +234,8 @@ class IndexTest {
     @CsvSource({"'', '', metric:gain", "digits, '', metric:gain:asc", "'', '', metric:fold",
             "'', '', metric:gain/rare:asc", "digits, gain>=0.4, newest",
             "'', gain>-0.05 gain<=0.05, name", "'', fold=2.0, metric:gain", "'', gain/rare!=0.1, oldest",
-            "'', f1_7, newest", "'', missing, newest"})
+            "'', f1_7, newest", "'', gain>=-0.2 gain<0.1, metric:gain", "'', gain>-0.2 gain<=0.1, metric:gain:asc",
+            "'', missing, newest"})
     void a_search_by_metrics_begins_with_few_rows_and_has_the_same_pages_as_without_the_index(String model,
             String conditions, String order) {
         VersionSearch search = byMetrics(model, conditions, order);
