@@ -72,7 +72,8 @@ final class FreezeEnd {
             default -> weekday(name).map(weekday -> soonest.with(TemporalAdjusters.nextOrSame(weekday)))
                     .orElseGet(() -> LocalDate.parse(name));
         }).orElse(soonest);
-        return ZonedDateTime.of(date, time, now.getZone());
+        ZonedDateTime first = ZonedDateTime.of(date, time, now.getZone());
+        return first.isAfter(now) ? first : first.withLaterOffsetAtOverlap();
     }
 
     private static Optional<DayOfWeek> weekday(String name) {

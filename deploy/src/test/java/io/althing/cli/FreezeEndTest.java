@@ -7,6 +7,7 @@ import io.althing.client.UserError;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,5 +44,11 @@ class FreezeEndTest {
     @CsvSource({"'', GMT", "GMT, GMT", "UTC0, GMT", "JST-9, GMT+09:00", "Europe/Berlin, Europe/Berlin"})
     void other_zones_get_none(String variable, ZoneId taken) {
         assertThat(FreezeEnd.doubt(variable, taken)).isEmpty();
+    }
+
+    @Test
+    void in_the_hour_that_autumn_repeats_a_time_means_the_one_ahead() {
+        assertThat(FreezeEnd.read("2:45", ZonedDateTime.parse("2026-10-25T02:30+01:00[Europe/Berlin]")))
+                .isEqualTo("2026-10-25T01:45:00Z");
     }
 }
