@@ -23,10 +23,11 @@
 <label>New name <input name="to" value="${name}" required autofocus autocapitalize="off" aria-describedby="effect"></label>
 <p class="note" id="effect">Programs and links that use the present name stop working. Rollouts and audit entries stay under it. If the model has had a rollout, this cannot be undone.@if(!aliases.isEmpty()) These aliases follow: ${aliases}.@endif</p>
 @else
-<div id="loss" data-loss="${page.loss()}">This deletes ${name}@if(page.versions() > 0) and its ${page.versions() == 1 ? "version" : page.versions() + " versions"}@endif, and cannot be undone.@if(!aliases.isEmpty()) These aliases are deleted too: ${aliases}.@endif Rollouts and audit entries stay.</div>
+<div id="loss" data-loss="${page.loss()}">This deletes ${name}@if(page.versions() > 0) and its ${page.versions() == 1 ? "version" : page.versions() + " versions"}@endif, and cannot be undone.@if(!aliases.isEmpty()) These aliases are deleted too: ${aliases}.@endif@if(page.mlflowStage().isPresent()) MLflow's clients may load it by the stage ${page.mlflowStage().get()}.@endif Rollouts and audit entries stay.</div>
 <label>Why <input name="reason" maxlength="400"></label>
 <label>Type ${name} to confirm <input name="confirmed" required autocapitalize="off"></label>
 @endif
+@if(page.version().isEmpty() && page.act() != EditPage.Act.EDIT)<p class="note">With thousands of versions this takes seconds, and all other changes wait, also rollbacks.</p>@endif
 <p class="bad" role="alert"></p>
 <div class="actions"><button class="${page.act() == EditPage.Act.DELETE ? "stop" : "go"}">${page.act() == EditPage.Act.EDIT ? "Save" : page.act().label()}</button><a class="button" href="/console${page.path()}">Cancel</a></div></form></section>
 <script type="module" src="${Assets.address("forms.js")}"></script>

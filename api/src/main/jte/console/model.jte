@@ -6,8 +6,10 @@
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1>${page.model().name().value()}@if(page.entry().title().isPresent()) <small>${page.entry().title().get()}</small>@endif</h1>
 @template.console.edits(address = "/console/models/" + page.model().name())</div>
-<p class="lead description">${page.model().description()}</p>
-@if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${io.althing.console.Pairs.visible(tag.getValue())}</span> @endfor</p>@endif
+!{var excerpt = io.althing.console.Pairs.excerpt(page.model().description());}
+@if(excerpt.equals(page.model().description()))<p class="lead description">${excerpt}</p>
+@else<p class="lead">${excerpt}</p>
+<details id="whole-description"><summary>The whole description</summary><p class="description">${page.model().description()}</p></details>@endif
 @if(page.segments().held().isPresent())
 !{var held = page.segments().held().get();}
 <p>The segment ${held.name()} of <a href="/console/models/${held.model().value()}">${held.model().value()}</a>: in each region that serves both, this model answers the users whose ${held.attribute()} is ${String.join(" or ", held.values())}.</p>
@@ -22,6 +24,7 @@
 @if(!page.recall().allowed())<p class="note">A rollout, a rollback or a stop needs the role operator for this model@if(page.segments().held().isPresent()) and its main model@endif in at least one region.</p>@endif
 <div>@for(var served : page.servedVersions())<p><a href="${versions}${served.value()}">Version ${served.value()}</a> serves in ${String.join(", ", page.where(served))}</p>@endfor
 @if(!page.aliases().isEmpty())<p>Aliases: @for(var alias : page.aliases())<a class="pair" href="${versions}${alias.version().value()}">${alias.name().value()}=${alias.version().value()}</a> @endfor</p>@endif</div>
+@if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${io.althing.console.Pairs.visible(tag.getValue())}</span> @endfor</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
 @endif
@@ -50,9 +53,9 @@
 @for(String metric : metrics.names())<th scope="col">@for(String part : metric.split("(?<=[_/.])|(?<=[a-z]{2})(?=[A-Z])"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>
 @for(var entry : page.versions())
 !{var version = entry.version();}
-<tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${version.description()}</div><div class="note">since @template.console.time(at = version.createdAt())</div>
+<tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${io.althing.console.Pairs.excerpt(version.description())}</div><div class="note">since @template.console.time(at = version.createdAt())</div>
 @template.console.pairs(all = entry.tags())</td>
-<td class="number">@template.console.stages(stages = entry.stages())</td>
+<td class="number">@template.console.stages(entry = entry)</td>
 <td>@template.console.readiness(entry = entry)
 @template.console.versionButtons(page = page, entry = entry)</td>
 <td>@for(String region : page.where(version.version()))<div class="number">${region}</div>@endfor</td>

@@ -3,7 +3,7 @@
 @param RolloutPage page
 !{var rollout = page.journey().rollout();}
 @template.console.layout(layout = page.layout(), content = @`
-<h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span></h1>
+<h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span>@if(page.journey().title().isPresent()) <small>${page.journey().title().get()}</small>@endif</h1>
 <p class="lead">${rollout.why()}</p>
 <p>Requested by ${rollout.requestedBy()} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
 @for(var approval : rollout.approvals()) Approved by ${approval.by()}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor

@@ -15,7 +15,7 @@
 <section>@if(!page.rollouts().isEmpty())
 <div class="wide"><table class="stacked list"><thead><tr><th scope="col">Rollout</th><th scope="col">State</th><th scope="col">Regions</th><th scope="col">Requested</th></tr></thead><tbody>
 @for(var line : page.rollouts())!{var rollout = line.rollout();}
-<tr><td><a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a><div class="note">${rollout.reason()}</div></td>
+<tr><td><a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a>@if(line.title().isPresent())<div>${line.title().get()}</div>@endif<div class="note">${rollout.reason()}</div></td>
 <td><span class="state">${Words.of(rollout.state())}</span><div class="note">${rollout.why()}</div>@if(line.quarantine().isPresent())<div class="bad">quarantined now: ${line.quarantine().get()}</div>@endif</td>
 <td>@for(var region : rollout.scope())<span class="number">${region.value()}</span> @endfor</td>
 <td><span class="number">@template.console.time(at = rollout.requestedAt())</span><div class="note">by ${rollout.requestedBy()}</div></td></tr>

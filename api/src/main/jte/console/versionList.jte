@@ -21,14 +21,15 @@
 @template.console.field(label = "Feature set", name = "features", example = "NAME:VERSION", search = page.search())
 @template.console.field(label = "Component", name = "component", example = "MODEL:VERSION", search = page.search())
 </div></details></form>
+@template.console.conditions(search = page.search())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.versions().isEmpty())
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">Metrics</th><th scope="col">Parameters</th><th scope="col">Registered</th></tr></thead><tbody>
 @for(var entry : page.versions())
 !{var version = entry.version();}
-<tr><td><a href="/console/models/${version.model().value()}/versions/${version.version().value()}">${version.model().value()} ${version.version().value()}</a><div class="note">${version.description()}</div>
+<tr><td><a href="/console/models/${version.model().value()}/versions/${version.version().value()}">${version.model().value()} ${version.version().value()}</a><div class="note">${io.althing.console.Pairs.excerpt(version.description())}</div>
 @template.console.pairs(all = entry.tags(), asked = page.search().text("tag"))</td>
-<td>@template.console.stages(stages = entry.stages())</td>
+<td>@template.console.stages(entry = entry)</td>
 <td data-label="${version.metrics().isEmpty() ? null : "Metrics"}">@template.console.pairs(all = version.metrics(), asked = page.search().text("metric") + "," + page.search().text("sort"))</td>
 <td data-label="${version.lineage().parameters().isEmpty() ? null : "Parameters"}">@template.console.pairs(all = version.lineage().parameters(), asked = page.search().text("parameter"))</td>
 <td class="note">@template.console.time(at = version.createdAt())</td></tr>

@@ -4,7 +4,7 @@
 !{var model = page.model().value();}
 !{var columns = page.columns();}
 @template.console.layout(layout = page.layout(), content = @`
-<div class="heading"><h1><a href="/console/models/${model}">${model}</a> ${String.join(" and ", columns.stream().map(column -> column.name()).toList())}</h1>
+<div class="heading"><h1><a href="/console/models/${model}">${model}</a> ${String.join(" and ", columns.stream().map(column -> column.name()).toList())}@if(page.parent().entry().title().isPresent()) <small>${page.parent().entry().title().get()}</small>@endif</h1>
 @if(columns.size() == 1)@template.console.edits(address = "/console/models/" + model + "/versions/" + columns.getFirst().name())@endif</div>
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(!page.fault().isEmpty())<p class="band" role="alert">${page.fault()}</p>@endif
@@ -12,13 +12,12 @@
 @if(!columns.isEmpty())
 <section><table class="sides">
 <thead><tr><td></td>@for(var column : columns)<th scope="col"><a href="/console/models/${model}/versions/${column.name()}">${column.name()}</a></th>@endfor</tr></thead><tbody>
-<tr class="${page.description().differs() ? "differs" : null}"><th scope="row">Description@if(page.description().differs()) <small>differs</small>@endif</th>@for(var column : columns)<td>${column.version().description().isEmpty() ? "–" : column.version().description()}</td>@endfor</tr>
 <tr><th scope="row">Registered</th>@for(var column : columns)<td>@template.console.time(at = column.version().createdAt())
 @if(column.by().isPresent())<div>by ${column.by().get()}</div>@endif
 @if(column.registeredAs().isPresent())<div>as ${column.registeredAs().get().model().value()} ${column.registeredAs().get().version().value()}</div>@endif
 <div class="links">@if(column.registered().isPresent())<a href="/console/audit/${column.registered().get().auditIndex()}">entry ${column.registered().get().auditIndex()}</a> @endif<a href="/console/audit?model=${model}&amp;version=${column.name()}">${column.formerly().isEmpty() ? "all its entries" : "entries under this name"}</a>
 @for(var name : column.formerly()) <a href="/console/audit?model=${name.model().value()}&amp;version=${name.version().value()}">entries as ${name.model().value()} ${name.version().value()}</a>@endfor</div></td>@endfor</tr>
-<tr><th scope="row">Stage</th>@for(var column : columns)<td>@template.console.stages(stages = column.entry().stages())
+<tr><th scope="row">Stage</th>@for(var column : columns)<td>@template.console.stages(entry = column.entry())
 @if(column.settable().isPresent())
 !{var stage = column.settable().get().toString();}
 <div><button type="button" data-method="PUT" data-post="/v1/models/${model}/versions/${column.name()}/stage" data-body='{"stage":"${stage}"}' data-version="/v1/models/${model}/versions/${column.name()}" data-created="${column.version().createdAt().toEpochMilli()}" data-what="Staged tells others that a version may be rolled out. It starts no rollout, and no rollout requires it." disabled="${!page.layout().registers()}">Mark as ${stage}</button></div>
@@ -29,6 +28,7 @@
 @if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region yet" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif
 @template.console.versionButtons(page = page.parent(), entry = column.entry())
 @if(!page.parent().recall().allowed())<div class="note">Rollouts and rollbacks need the role operator for ${model}@if(page.parent().segments().held().isPresent()) and its main model@endif.</div>@endif</td>@endfor</tr>
+<tr class="${page.description().differs() ? "differs" : null}"><th scope="row">Description@if(page.description().differs()) <small>differs</small>@endif</th>@for(var column : columns)<td class="description">${column.version().description().isEmpty() ? "–" : column.version().description()}</td>@endfor</tr>
 <tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${!column.formerly().isEmpty() ? "none under this name" : column.registered().isPresent() ? "none" : "–"}@endif
 @for(var rollout : column.rollouts())<div class="attempt"><a href="/console/rollouts/${rollout.id().value()}">${Words.of(rollout.state())}</a>
 <div class="note">${rollout.why()}</div><div class="note">requested by ${rollout.requestedBy()}, @template.console.time(at = rollout.requestedAt())</div></div>@endfor

@@ -35,6 +35,10 @@ public record VersionEntry(ModelVersion version, Optional<VersionDetails> detail
         return details.map(VersionDetails::stage).orElse(DeclaredStage.NONE);
     }
 
+    public boolean inMlflowProduction() {
+        return declaredStage() == DeclaredStage.PRODUCTION;
+    }
+
     public Origin origin() {
         return details.map(VersionDetails::origin).orElse(Origin.NONE);
     }

@@ -127,9 +127,18 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
         return version.map(VersionEntry::revision).orElse(model.revision());
     }
 
+    /** The stage by which MLflow's clients may load the version. */
+    public Optional<String> mlflowStage() {
+        return version.flatMap(entry -> switch (entry.declaredStage()) {
+            case PRODUCTION -> Optional.of("Production");
+            case STAGING -> Optional.of("Staging");
+            case NONE, ARCHIVED -> Optional.empty();
+        });
+    }
+
     /** Differs once a deletion would take anything else. */
     public String loss() {
         return versions + " " + details.map(known -> known.lastNumber() + " " + known.updatedAt()).orElse("") + " "
-                + aliases;
+                + aliases + mlflowStage().orElse("");
     }
 }

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A rollout's way through the regions. */
-public record Journey(Rollout rollout, List<Part> parts) {
+public record Journey(Rollout rollout, Optional<String> title, List<Part> parts) {
     public Journey {
         parts = List.copyOf(parts);
     }
@@ -50,8 +50,9 @@ public record Journey(Rollout rollout, List<Part> parts) {
     public record Step(String words, String state, String pause) {}
 
     static Journey of(RegistryState state, Rollout rollout, Clock now) {
-        return new Journey(rollout, state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                .map(part -> part(state, rollout, part, now)).toList());
+        return new Journey(rollout, rollout.model().title(state),
+                state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                        .map(part -> part(state, rollout, part, now)).toList());
     }
 
     private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {

@@ -3,9 +3,11 @@ package io.althing.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.Alias;
 import io.althing.registry.Clock;
+import io.althing.registry.DeclaredStage;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Freeze;
 import io.althing.registry.Index;
+import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
@@ -16,6 +18,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.VersionDetails;
 import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.GovernedAlias;
 import io.althing.registry.rules.Regions;
@@ -109,8 +112,10 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
         Index.Versions.QUARANTINED.models(state).flatMap(
                 model -> Stream.concat(Stream.of(model), Segment.of(state, model).stream().map(Segment::servedBy)))
-                .flatMap(model -> state.all(Table.ALIASES, model + "/").stream())
-                .forEach(alias -> need(state, alias).ifPresent(needs::add));
+                .forEach(model -> {
+                    state.all(Table.ALIASES, model + "/").forEach(alias -> need(state, alias).ifPresent(needs::add));
+                    inMlflowProduction(state, model).ifPresent(needs::add);
+                });
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
         state.all(Table.AGENTS, "")
@@ -200,6 +205,20 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                                         + "it: althing alias set " + alias.model() + " " + alias.name()
                                         + " VERSION"),
                         "/console/models/" + alias.model()));
+    }
+
+    /** MLflow's clients get the stage's version with the highest number. */
+    private static Optional<Need> inMlflowProduction(RegistryState state, ModelName model) {
+        Stream<String> keys = Index.STAGES.complete(state)
+                ? Index.declared(state, DeclaredStage.PRODUCTION, model + "/")
+                : Stream.empty();
+        return keys.flatMap(key -> state.get(Table.VERSION_DETAILS, key).stream())
+                .max(Comparator.comparingLong(VersionDetails::number))
+                .flatMap(details -> state.get(Table.VERSIONS, Table.key(model, details.version())))
+                .filter(version -> Segments.quarantine(state, version).isPresent())
+                .map(version -> new Need("MLflow's stage Production still gives " + model + " " + version.version()
+                        + ", which is quarantined. Change the stage with an MLflow client",
+                        "/console/models/" + model));
     }
 
     /** The rollout that escalated because this one began while its rollback was watched; only its reason links the two. */

@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 public record Pairs(List<String> shown, int more) {
     private static final int MOST = 5;
     private static final int LONGEST = 60;
+    private static final int LONGEST_DESCRIPTION = 160;
 
     public Pairs {
         shown = List.copyOf(shown);
@@ -33,6 +34,11 @@ public record Pairs(List<String> shown, int more) {
     private static boolean names(String asked, String name) {
         return asked.contains(name) && Pattern.compile("(^|,|metric:)\\s*" + Pattern.quote(name) + "\\s*($|[,:=<>!])")
                 .matcher(asked).find();
+    }
+
+    /** As much of a description as fits into a line of a list. */
+    public static String excerpt(String description) {
+        return brief(description, LONGEST_DESCRIPTION);
     }
 
     static String brief(String value, int longest) {

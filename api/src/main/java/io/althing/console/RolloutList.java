@@ -10,6 +10,7 @@ import io.althing.http.ProblemException;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
+import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -51,7 +52,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     /** @param quarantine why the version of a rollout that succeeded or was aborted is quarantined by now */
-    public record Line(Rollout rollout, Optional<String> quarantine) {}
+    public record Line(Rollout rollout, Optional<String> title, Optional<String> quarantine) {}
 
     /** What one can filter by. A rollback goes through several states, and whoever looks for it should not have to know the last. */
     public enum Standing {
@@ -79,7 +80,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         EntryFilter all = EntryFilter.ALL.with(EntryField.EVENT, REQUESTED).between(days.since(), days.until());
         EntryFilter requests = search.get("version").map(version -> all.with(EntryField.VERSION, version)).orElse(all);
         return new AuditSearch.Query(
-                search.get("model").map(model -> requests.with(EntryField.MODEL, model)).orElse(requests),
+                search.get("model").map(model -> requests.with(EntryField.MODEL, ModelName.of(model).value()))
+                        .orElse(requests),
                 AuditSearch.Order.NEWEST_FIRST, search.fromIndex(), PAGE + 1);
     }
 
@@ -136,7 +138,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     private List<Line> wanted(RegistryState state, EntryRecord entry) {
         return requested(entry).flatMap(id -> state.get(Table.ROLLOUTS, id).stream())
-                .filter(rollout -> fits(state, rollout)).map(rollout -> new Line(rollout, quarantine(state, rollout)))
+                .filter(rollout -> fits(state, rollout))
+                .map(rollout -> new Line(rollout, rollout.model().title(state), quarantine(state, rollout)))
                 .toList();
     }
 
@@ -154,7 +157,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private boolean fits(RegistryState state, Rollout rollout) {
-        return search.finds("q", rollout.model().value(), rollout.version().value(), rollout.id().value(),
+        return search.finds("q", rollout.model().value(), rollout.model().title(state).orElse(""),
+                rollout.version().value(), rollout.id().value(),
                 rollout.requestedBy(), String.join(" ", rollout.requesters()), rollout.reason(), rollout.why(),
                 causes(state, rollout), search.get("q").flatMap(text -> quarantine(state, rollout)).orElse(""))
                 && search.get("version").stream().allMatch(rollout.version().value()::equals)

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a reader has entered into the form above a list.
@@ -31,6 +32,9 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
     private static final Pattern ITEM = Pattern.compile("(?:\\\\.?|[^,\\\\])++");
 
     private static final Pattern COMMA_IN_VALUE = Pattern.compile("[<>=] *-?\\d+,\\d+ *(,|$)|= *[(\\[][^,)\\]\\\\]*,");
+
+    private static final Pattern SQL = Pattern
+            .compile("(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.");
 
     public Search {
         wanted = Map.copyOf(wanted);
@@ -66,6 +70,11 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         }
         return ITEM.matcher(text(field)).results().map(item -> item.group().replaceAll("\\\\([,\\\\])", "$1").strip())
                 .filter(item -> !item.isEmpty()).map(item -> Problems.parse(field, item, parser)).toList();
+    }
+
+    /** Whether a condition looks like SQL, as MLflow's searches take it. */
+    public boolean looksLikeSql() {
+        return Stream.of("tag", "parameter", "metric").anyMatch(field -> SQL.matcher(text(field)).find());
     }
 
     /** From the beginning of the day {@code since} to the end of the day {@code until}, in UTC. */

@@ -44,7 +44,8 @@ public record VersionList(PageLayout layout, Search search, List<VersionEntry> v
         try {
             VersionSearch query = query(search);
             query.model().filter(model -> state.get(Table.MODELS, model.value()).isEmpty()).ifPresent(model -> {
-                throw Problems.missing("model '" + model + "'; give its whole name, or none").asException();
+                throw Problems.missing("model '" + search.text("model") + "'; give its whole name, or none")
+                        .asException();
             });
             Found<VersionEntry> found = query.page(state, search.position(query.order()), PAGE);
             return new VersionList(layout, search, found.items(), found.next().map(search::next), "");
@@ -54,7 +55,7 @@ public record VersionList(PageLayout layout, Search search, List<VersionEntry> v
     }
 
     private static VersionSearch query(Search search) {
-        return new VersionSearch(search.get("model", ModelName::new), search.get("name"),
+        return new VersionSearch(search.get("model", ModelName::of), search.get("name"),
                 search.several("tag", Condition::onTag), Set.copyOf(search.several("stage", Stage::of)),
                 search.several("metric", Condition::onMetric), search.several("parameter", Condition::onParameter),
                 new MadeOf(search.get("parent", VersionId::new), search.get("run"), search.get("dataset", Sha256::new),

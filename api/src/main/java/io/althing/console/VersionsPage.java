@@ -6,12 +6,12 @@ import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionEntry;
 import io.althing.history.Happened;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Event;
 import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.Origin;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
@@ -100,7 +100,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
             return Optional.of(entry.stages().overall() == Stage.STAGED ? Stage.TRAINING : Stage.STAGED)
                     .filter(stage -> entry.details().isPresent() && entry.stages().regions().isEmpty()
                             && entry.quarantine().isEmpty()
-                            && entry.declaredStage() != DeclaredStage.PRODUCTION);
+                            && !entry.inMlflowProduction());
         }
 
         public String name() {
@@ -213,7 +213,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         return Stream.of(group("Tags", VersionEntry::tags), group("Metrics", entry -> entry.version().metrics()),
                 group("Parameters", entry -> entry.version().lineage().parameters()),
                 group("Inputs and outputs", entry -> tensors(entry.version())),
-                group("Files", entry -> files(entry.version())))
+                group("Files", entry -> files(entry.version())), group("Source", entry -> source(entry.origin())))
                 .filter(group -> !group.facts().isEmpty()).toList();
     }
 
@@ -246,6 +246,15 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 facts.put(side + "s in order", String.join(", ", all.stream().map(IoSchema.Tensor::name).toList()));
             }
         });
+        return facts;
+    }
+
+    private static Map<String, String> source(Origin origin) {
+        Map<String, String> facts = new TreeMap<>();
+        Map.of("registered from", origin.source(), "files at", origin.location(), "run's page", origin.runLink(),
+                "logged model", origin.loggedModel())
+                .forEach((name, value) -> value.filter(text -> !text.isEmpty())
+                        .ifPresent(text -> facts.put(name, text)));
         return facts;
     }
 

@@ -458,14 +458,14 @@ async function confirmed({result, kept = '', stays, asked}, request) {
 
 // Names the regions of the awaited targets that do not confirm in time, silent agents, and the version's aliases; empty if there are none.
 async function mayStillServe(model, version, awaited, segments = []) {
-  const [pointing, what] = version ? [aliases(model, version), version] : ['', model];
+  const [pointing, what] = version ? [[aliases(model, version), mlflowStage(model, version)], version] : [[], model];
   const each = await Promise.all([unconfirmed(model, awaited),
     ...segments.map(async segment => (await unconfirmed(segment, () => true))?.map(region => `${region} for ${segment}`))]);
   const late = each.every(Boolean) && each.flat();
   const serving = late
     ? (late.length ? `Not confirmed yet by ${late.join(', ')}, where users may still get ${what}. The overview tells more. ` : '') + await silentAgents(what)
     : `The regions' confirmations could not be read, so users may still get ${what}. Look at the model's page. `;
-  return serving + await pointing;
+  return serving + (await Promise.all(pointing)).join('');
 }
 
 // Gateways follow no alias, but a program that loads by one goes on getting the version.
@@ -476,6 +476,11 @@ async function aliases(model, version) {
   const governed = pointing.length && (await read(`/v1/models/${model}/tags/althing.governed-alias?consistency=local`))?.value;
   return pointing.map(({name}) => `The alias ${name} still points to ${version}. ` + (name === governed
     ? 'It moves when another version is rolled out. ' : `If programs load by it: althing alias set ${model} ${name} VERSION. `)).join('');
+}
+
+async function mlflowStage(model, version) {
+  const found = await read(`/v1/models/${model}/versions/${version}?consistency=local`);
+  return found?.declaredStage === 'production' ? `${version} still has MLflow's stage Production. If programs load by it, change the stage with an MLflow client. ` : '';
 }
 
 // Undefined if the node gives no JSON in time.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.http.ProblemException;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 class SearchTest {
@@ -22,5 +23,12 @@ class SearchTest {
                         e -> assertThat(e.problem().detail()).contains("0.9", "\\,"));
         assertThat(Search.of("/", List.of("p"), field -> "layers=64\\,32,lr<1").<String>several("p", item -> item))
                 .containsExactly("layers=64,32", "lr<1");
+    }
+
+    @Test
+    void conditions_that_are_written_as_for_mlflow_get_a_hint() {
+        Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).looksLikeSql();
+        assertThat(List.of("team='risk'", "team=risk and tier=1", "tier=>1", "tags.team=risk")).allMatch(hinted);
+        assertThat(List.of("team=risk, tier>=1", "team=search and ads")).noneMatch(hinted);
     }
 }

@@ -7,6 +7,7 @@ import io.althing.registry.Blob;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.CatalogStoryTest;
 import io.althing.registry.Command;
+import io.althing.registry.DeclaredStage;
 import io.althing.registry.Dependency;
 import io.althing.registry.IoSchema;
 import io.althing.registry.JournalRef;
@@ -21,12 +22,12 @@ import io.althing.registry.TagText;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.List;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -295,5 +296,40 @@ class VersionsPageTest {
         assertThat(page("/console/models/digits.pro/versions/v3"))
                 .contains("It is quarantined (with digits v3", "does not serve the main model")
                 .doesNotContain("Lift quarantine");
+    }
+
+    @Test
+    void the_stage_by_which_mlflows_clients_load_is_named_before_a_deletion_and_after_a_rollback() {
+        region.propose(Town.OPERATOR,
+                new CatalogCommand.DeclareStage(Town.DIGITS, Town.V2, DeclaredStage.PRODUCTION, false));
+        assertThat(page("/console/models/digits")).containsOnlyOnce("MLflow: Production");
+        assertThat(page("/console/models/digits/versions/v2/delete")).contains("by the stage Production");
+
+        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+        Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 0);
+        region.propose(Town.OPERATOR,
+                new Command.RollbackModel(Town.DIGITS, Optional.of(Town.V2), Optional.empty(), List.of(), "harm"));
+        assertThat(page("/")).contains("stage Production still gives digits v2");
+
+        region.propose(Town.OPERATOR,
+                new CatalogCommand.DeclareStage(Town.DIGITS, Town.V1, DeclaredStage.PRODUCTION, true));
+        assertThat(page("/")).doesNotContain("still gives");
+    }
+
+    @Test
+    void a_version_is_found_by_its_models_title_and_its_page_has_its_source_and_its_whole_description() {
+        ModelName model = ModelName.of("Churn 2");
+        String card = "A model card. ".repeat(100) + "The end.";
+        region.propose(Town.OPERATOR,
+                new CatalogCommand.AddModel(model, Optional.of("Churn 2"), "", "olga", List.of()));
+        region.propose(Town.OPERATOR,
+                new CatalogCommand.AddVersion(model, Optional.empty(), card, List.of(), IoSchema.EMPTY,
+                        Town.version(Town.V1).lineage(), new TreeMap<>(),
+                        new Origin(Optional.of("s3://models/xgb"), Optional.empty(), Optional.empty(), Optional.empty(),
+                                Optional.empty()),
+                        List.of()));
+
+        assertThat(page("/console/versions?model=Churn+2")).contains("A model card.").doesNotContain("The end.");
+        assertThat(page("/console/models/" + model + "/versions/1")).contains("Churn 2", card, "s3://models/xgb");
     }
 }

@@ -93,7 +93,7 @@ final class RollbackNews {
         return among(rollout.path("scope")).and(target -> !idle.contains(target.path("region")));
     }
 
-    /** Gateways follow no alias, but a program that loads by one goes on getting the version. */
+    /** Gateways follow no alias, but a program that loads by one, or by a stage, goes on getting the version. */
     private void printAliases(JsonNode version, PrintWriter out) {
         Optional<ApiResponse> all = read("/v1/models/" + model + "/aliases?pageSize=1000&consistency=local")
                 .filter(ApiResponse::ok);
@@ -104,6 +104,11 @@ final class RollbackNews {
                 .filter(alias -> alias.path("version").equals(version)).map(alias -> Views.text(alias, "name"))
                 .forEach(name -> out.println("the alias " + name + " still points to " + version.asText()
                         + ". " + howToMove(name)));
+        all.filter(answered -> version.isTextual()).flatMap(
+                answered -> read("/v1/models/" + model + "/versions/" + version.asText() + "?consistency=local"))
+                .filter(answer -> answer.ok() && Views.text(answer.json(), "declaredStage").equals("production"))
+                .ifPresent(staged -> out.println(version.asText()
+                        + " still has MLflow's stage Production. If programs load by it, change the stage with an MLflow client"));
         out.flush();
     }
 
