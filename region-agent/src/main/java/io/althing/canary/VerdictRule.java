@@ -99,10 +99,24 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         String scope = MixtureProcesses.wholeDistribution(its)
                 ? "; without rollbackBeyond the whole distribution is compared, not this quantile alone"
                 : "";
-        String reason = its.name() + " is worse than allowed (" + seen + scope
+        String reason = its.name() + " is worse than allowed (" + seen + brokenSlo(its, counts) + scope
                 + "); were the canary harmless, evidence like this would turn up in fewer than 1 of "
                 + evidence.peak().oneIn() + " rollouts";
         return new Verdict.Rollback(reason, its.name(), its.standing().role() == Standing.Role.CRITICAL);
+    }
+
+    /** Without it, the rollback of a canary that is no worse than stable looks like a mistake. */
+    private static String brokenSlo(MetricSettings metric, MetricCounts counts) {
+        return metric.limits().slo().filter(slo -> misses(counts.canary(), slo, metric.bad()))
+                .map(slo -> "; the canary misses the slo of "
+                        + slo.movePointRight(2).stripTrailingZeros().toPlainString() + " %"
+                        + (misses(counts.stable(), slo, metric.bad()) ? ", and so does stable" : ""))
+                .orElse("");
+    }
+
+    private static boolean misses(ArmCounts arm, BigDecimal slo, HarmDirection bad) {
+        BigDecimal allowed = bad == HarmDirection.INCREASE ? slo : BigDecimal.ONE.subtract(slo);
+        return BigDecimal.valueOf(arm.bad()).compareTo(allowed.multiply(BigDecimal.valueOf(arm.n()))) > 0;
     }
 
     private MetricCounts counts(MetricSettings metric) {

@@ -295,4 +295,16 @@ class CanaryAnalysisTest {
             }
         }
     }
+
+    @Test
+    void a_rollback_names_the_slo_that_was_missed_and_says_if_stable_misses_it_too() {
+        MetricSettings usual = accuracy();
+        var strict = new MetricSettings(usual.name(), usual.kind(), usual.bad(),
+                new Limits(usual.limits().rollbackBeyond(), usual.limits().promoteWithin(),
+                        Optional.of(new BigDecimal("0.98"))),
+                usual.standing());
+
+        assertThat(checks(begun(CanarySettings.of(strict)), 20, 0.01, 0.9).getLast().verdict().reason())
+                .contains("misses the slo of 98 %, and so does stable");
+    }
 }
