@@ -35,7 +35,7 @@
 @if(column.rollouts().size() == VersionsPage.ROLLOUTS)<a href="/console/rollouts?model=${model}&amp;version=${column.name()}">Search all</a>@endif
 @for(var name : column.formerly())<div class="links"><a href="/console/rollouts?q=${name.model().value()}&amp;version=${name.version().value()}">Search as ${name.model().value()} ${name.version().value()}</a></div>@endfor</td>@endfor</tr></tbody>
 @template.console.relatives(title = "Made of", columns = columns.stream().map(column -> column.madeOf()).toList(), none = "No lineage was registered.", compared = true)
-@template.console.relatives(title = "Made from it", columns = columns.stream().map(column -> column.madeFrom()).toList(), none = "No other version.", compared = false)
+@template.console.relatives(title = "Made from it", columns = columns.stream().map(column -> column.madeFrom()).toList(), none = columns.stream().allMatch(column -> column.formerly().isEmpty()) ? "No other version." : "None under the present name.", compared = false)
 @for(var group : page.groups())
 <tbody><tr><th scope="rowgroup" colspan="${columns.size() + 1}">${group.title()}</th></tr>
 @for(var fact : group.facts())

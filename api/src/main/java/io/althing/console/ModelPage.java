@@ -14,6 +14,7 @@ import io.althing.registry.Model;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -32,13 +33,14 @@ import java.util.stream.Stream;
 /**
  * A model: its versions side by side, and which of them served where over time.
  *
+ * @param open its rollouts that have not ended
  * @param versions the newest, and those that regions serve or may still serve; the newest first
  * @param more whether there are older ones
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
 public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton>> inOneRegion, RegionChoice regions,
-        ModelEntry entry, List<Alias> aliases,
+        ModelEntry entry, List<Rollout> open, List<Alias> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,
         List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
@@ -50,6 +52,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
 
     public ModelPage {
         inOneRegion = List.copyOf(inOneRegion);
+        open = List.copyOf(open);
         aliases = List.copyOf(aliases);
         versions = List.copyOf(versions);
         serving = List.copyOf(serving);
@@ -73,7 +76,8 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         return ModelEntry.find(state, name)
                 .map(model -> new ModelPage(layout.about(name), recall,
                         RegionButton.of(new Preview(state, layout.actor()), name, recall),
-                        RegionChoice.of(state, name, layout), model, state.all(Table.ALIASES, name + "/"),
+                        RegionChoice.of(state, name, layout), model, open(state, name),
+                        state.all(Table.ALIASES, name + "/"),
                         new Segments(Segment.of(state, name), Segment.heldBy(state, name)),
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
@@ -81,6 +85,13 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                                         Regions.lingering(state, target)))
                                 .toList(),
                         Chart.NONE, List.of(), ""));
+    }
+
+    private static List<Rollout> open(RegistryState state, ModelName name) {
+        return Stream.of(Table.LATEST_ROLLOUTS, Table.ACTIVE_ROLLOUTS)
+                .flatMap(table -> state.get(table, name.value()).stream())
+                .flatMap(named -> state.get(Table.ROLLOUTS, named.rollout().value()).stream()).distinct()
+                .filter(rollout -> !rollout.ended(state)).toList();
     }
 
     public Model model() {
@@ -203,20 +214,23 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     private record Span(Instant from, Optional<VersionId> version) {}
 
     ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
-        return new ModelPage(layout, recall, inOneRegion, regions, entry, aliases, segments, newest, olderOnes, serving,
+        return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, newest, olderOnes,
+                serving,
                 chart,
                 rates,
                 unread);
     }
 
     ModelPage with(List<SuccessRate> lately) {
-        return new ModelPage(layout, recall, inOneRegion, regions, entry, aliases, segments, versions, more, serving,
+        return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
+                serving,
                 chart, lately,
                 unread);
     }
 
     ModelPage withoutLog(String why) {
-        return new ModelPage(layout, recall, inOneRegion, regions, entry, aliases, segments, versions, more, serving,
+        return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
+                serving,
                 chart, rates,
                 why);
     }
@@ -237,7 +251,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
             }
         }
-        return new ModelPage(layout, recall, inOneRegion, this.regions, entry, aliases, segments, versions, more,
+        return new ModelPage(layout, recall, inOneRegion, this.regions, entry, open, aliases, segments, versions, more,
                 serving,
                 regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
                 rates, unread);

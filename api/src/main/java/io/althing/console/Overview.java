@@ -230,14 +230,19 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
     }
 
     private static Optional<Need> atPause(RegistryState state, Rollout rollout, Clock now) {
-        String regions = Promotion.of(state, rollout, now).due().stream().filter(region -> StepGates
+        Promotion promotion = Promotion.of(state, rollout, now);
+        String unproven = promotion.due().stream().filter(promotion.unproven()::contains).map(Region::value)
+                .collect(Collectors.joining(", "));
+        String regions = promotion.due().stream().filter(region -> StepGates
                 .next(state, rollout.id(), region, now)
                 .filter(wait -> Set.of(StepGates.PERSON, StepGates.WINDOW, StepGates.FROZEN).contains(wait.rule()))
                 .isPresent()).map(Region::value).collect(Collectors.joining(", "));
         return regions.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Need(rollout.model() + " " + rollout.version() + " waits in " + regions
-                        + " until a person ends the pause", "/console/rollouts/" + rollout.id()));
+                        + " until a person ends the pause"
+                        + (unproven.isEmpty() ? "" : "; the analysis has not passed this step in " + unproven),
+                        "/console/rollouts/" + rollout.id()));
     }
 
     /** A rollout that went back in some regions only, or was aborted, never escalates; one that escalates for a silent region names only that. */

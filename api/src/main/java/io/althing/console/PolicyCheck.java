@@ -19,6 +19,7 @@ import io.althing.registry.rules.PolicyRules;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -79,9 +80,10 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                     .toList();
             GlobalPolicy global = Policies.global(state, set());
             List<FieldFault> known = PolicyRules.faults(others, global, regions());
-            Stream<String> conflicts = PolicyRules
+            List<FieldFault> conflicts = PolicyRules
                     .faults(Stream.concat(others.stream(), Stream.of(policy)).toList(), global, regions()).stream()
-                    .filter(fault -> !known.contains(fault)).map(Active::words);
+                    .filter(fault -> !known.contains(fault)).toList();
+            Predicate<FieldFault> own = fault -> fault.field().startsWith(policy.region() + ":");
             List<FieldChange> changes = language.changes(Policies.region(state, set(), policy.region()), policy);
             Stream<String> objections = others.stream()
                     .filter(other -> !changes.isEmpty()
@@ -89,8 +91,9 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                     .flatMap(other -> PolicyRules.objections(other, policy).stream().map(objection -> other.region()
                             + " objects: " + objection.field() + " is " + objection.value() + "; "
                             + objection.bound()));
-            return new PolicyCheck(List.of(),
-                    Stream.of(conflicts, objections, newDatasets(policy), read.doubts().stream()).flatMap(each -> each)
+            return new PolicyCheck(faults(conflicts.stream().filter(own).toList(), text),
+                    Stream.of(conflicts.stream().filter(own.negate()).map(Active::words), objections,
+                            newDatasets(policy), read.doubts().stream()).flatMap(each -> each)
                             .distinct().toList(),
                     changes, Optional.empty(), proposed, revision(), text.digest());
         }

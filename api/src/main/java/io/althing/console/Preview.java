@@ -55,7 +55,8 @@ record Preview(RegistryState state, Actor reader) {
                 .map(region -> region + " will keep " + rollout.version() + ".");
         return Stream
                 .of(targets(accepted).map(target -> target.region() + serves(target)), kept,
-                        retiring(rollout, accepted).stream())
+                        retiring(rollout, accepted).stream(),
+                        new Ensembles(state, rollout.model()).brokenBy(accepted).stream())
                 .flatMap(sentences -> sentences).collect(Collectors.joining(" "));
     }
 
@@ -95,17 +96,21 @@ record Preview(RegistryState state, Actor reader) {
                         + back.filter(event -> version.isEmpty()).map(event -> " that is " + event.version()).orElse("")
                         + ": "
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
-                        + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted, "");
+                        + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted, "")
+                        + broken(model, accepted);
             }
         };
     }
 
-    /** The rollouts that a stop in these regions would end in all of theirs. */
+    /** The rollouts that a stop in these regions would end in all of theirs, and the models that would lose a component. */
     String stop(ModelName model, List<Region> regions) {
-        return !regions.isEmpty()
-                && outcome(new Command.StopServing(model, regions, REASON)) instanceof Outcome.Accepted accepted
-                        ? endedRollouts(accepted, " in all its regions")
-                        : "";
+        return outcome(new Command.StopServing(model, regions, REASON)) instanceof Outcome.Accepted accepted
+                ? (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions")) + broken(model, accepted)
+                : "";
+    }
+
+    private String broken(ModelName model, Outcome.Accepted accepted) {
+        return new Ensembles(state, model).brokenBy(accepted).map(words -> " " + words).orElse("");
     }
 
     private boolean served(ModelName model) {
@@ -186,7 +191,8 @@ record Preview(RegistryState state, Actor reader) {
                     ? ""
                     : freeze.by() + " has frozen rollouts in " + frozen + " (" + freeze.reason()
                             + ") until " + Words.time(freeze.until()) + " UTC. ";
-        }).collect(Collectors.joining()) + endedByNext(model);
+        }).collect(Collectors.joining()) + endedByNext(model)
+                + new Ensembles(state, model).servedIn(regions).map(words -> words + " ").orElse("");
     }
 
     private String endedByNext(ModelName model) {

@@ -23,19 +23,23 @@ import java.util.stream.Stream;
 * @param early those that will after a timed pause; a promotion passes them only if it passes nothing else
  * @param windows whether a region with steps to take has windows, which may close while a person reads the page
  * @param closed the regions whose windows are closed now
+ * @param unproven those of {@code due} and {@code early} whose analysis has not passed the step
  */
-public record Promotion(List<Region> due, List<Region> early, boolean windows, List<Region> closed) {
+public record Promotion(List<Region> due, List<Region> early, boolean windows, List<Region> closed,
+        List<Region> unproven) {
     private static final String END = "End pauses";
 
     public Promotion {
         due = List.copyOf(due);
         early = List.copyOf(early);
         closed = List.copyOf(closed);
+        unproven = List.copyOf(unproven);
     }
 
     static Promotion of(RegistryState state, Rollout rollout, Clock now) {
         List<Region> due = new ArrayList<>();
         List<Region> early = new ArrayList<>();
+        List<Region> unproven = new ArrayList<>();
         boolean windows = false;
         List<Region> closed = new ArrayList<>();
         for (RegionRollout part : state.all(Table.REGION_ROLLOUTS, rollout.id() + "/")) {
@@ -44,6 +48,9 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
                 if (part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
                         && Policies.waitsForPerson(policy, part.step())) {
                     (StepGates.pauseLeft(policy, part, now.agreedMillis()) <= 0 ? due : early).add(part.region());
+                    if (part.passed() < part.step()) {
+                        unproven.add(part.region());
+                    }
                 }
                 windows |= !policy.gates().windows().isEmpty();
                 if (StepGates.closed(state, rollout, part, now.time())) {
@@ -51,7 +58,7 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
                 }
             }
         }
-        return new Promotion(due, early, windows, closed);
+        return new Promotion(due, early, windows, closed, unproven);
     }
 
     List<RolloutPage.Action> actions(String path, boolean allowed) {
@@ -74,6 +81,8 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
     String effect(RolloutPage.Action action) {
         List<Region> ended = due.isEmpty() && !opensWindows(action) ? early : due;
         return Stream.of(sentence(ended, "no longer wait for a person at this step; timed pauses stay."),
+                sentence(ended.stream().filter(unproven::contains).toList(),
+                        "go on unasked once the analysis passes this step, which it has not yet."),
                 sentence(ended.equals(early) ? List.of() : early, "still wait for a person after a timed pause."),
                 sentence(closed,
                         opensWindows(action)

@@ -37,7 +37,7 @@ public record Axes(Box box, double fromX, double toX, double fromY, double toY) 
     /** Draws the grid; {@code unitX} and {@code unitY} follow the numbers. */
     public void draw(Svg svg, String unitX, String unitY) {
         ticks(fromY, toY).forEach(y -> level(svg, y, number(y) + unitY));
-        drawX(svg, unitX);
+        drawX(svg, unitX, false);
     }
 
     /** Draws the grid for evidence: y is in nats, and its lines are labelled "1 in 10", "1 in 100" and so on. */
@@ -46,7 +46,7 @@ public record Axes(Box box, double fromX, double toX, double fromY, double toY) 
         for (int power = 0; power <= decades; power += Math.max(1, Math.ceilDiv(decades, TICKS))) {
             level(svg, power * Math.log(10), "1 in " + (power < 5 ? "1" + "0".repeat(power) : "1e" + power));
         }
-        drawX(svg, "");
+        drawX(svg, "", true);
     }
 
     private void level(Svg svg, double y, String label) {
@@ -55,8 +55,9 @@ public record Axes(Box box, double fromX, double toX, double fromY, double toY) 
         svg.text(new Point(left.x() - 6, left.y() + 4), "tick end", label);
     }
 
-    private void drawX(Svg svg, String unitX) {
-        for (double x : ticks(fromX, toX)) {
+    private void drawX(Svg svg, String unitX, boolean whole) {
+        for (double x : ticks(fromX, toX).stream().filter(tick -> !whole || Math.abs(tick - Math.rint(tick)) < 1e-6)
+                .toList()) {
             Point bottom = at(x, fromY);
             svg.text(new Point(bottom.x(), bottom.y() + 16), "tick middle", number(x) + unitX);
         }

@@ -125,7 +125,7 @@ class PolicyPagesTest {
                         Actor.Role.APPROVER, List.of(Town.EU), Optional.empty(), List.of())),
                 List.of());
 
-        assertThat(check(Optional.of(Town.AP), waiting).warnings()).anyMatch(words -> words.contains("later wave"));
+        assertThat(check(Optional.of(Town.AP), waiting).faults().toString()).contains("later wave");
         assertThat(check(Optional.of(Town.EU), waiting).faults().toString()).contains("metadata.region: eu-west");
     }
 

@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.history.Difference;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.Dependency;
+import io.althing.registry.Lineage;
+import io.althing.registry.ModelName;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** What pages and dialogs say while the rollout before still monitors its version or watches its users. */
@@ -134,5 +138,32 @@ class PreviewTest {
         assertThat(
                 new Preview(town.state(), local).wayBack(DIGITS, List.of(Town.V1, Town.V2), Town.V1, List.of(Town.US)))
                 .contains("A rollback of v2 would now return to v1");
+    }
+
+    @Test
+    void dialogs_name_the_served_models_that_would_lose_a_component() {
+        Town plain = Town.serving(0);
+        plain.live(Town.V2);
+        var ranker = new ModelName("ranker");
+        Command.RegisterVersion usual = Town.version(Town.V1);
+        plain.does(Town.OPERATOR, new Command.CreateModel(ranker, "", "olga"));
+        plain.does(Town.OPERATOR, new Command.RegisterVersion(ranker, Town.V1, "", usual.artifacts(), usual.ioSchema(),
+                new Lineage(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                        new TreeMap<>(), Optional.empty(), Optional.empty(),
+                        Optional.of(List.of(Dependency.on(DIGITS, Town.V2))), Optional.empty()),
+                new TreeMap<>()));
+        Town.REGIONS.forEach(
+                region -> plain.does(Town.node(region), new Command.ConfirmArtifacts(ranker, Town.V1, region)));
+        var id = new RolloutId(plain.ulid());
+        plain.does(Town.OPERATOR, new Command.RequestRollout(id, ranker, Town.V1, List.of(Town.AP), ""));
+        assertThat(ModelPage.of(plain.state(), ranker, FRAME).orElseThrow().open()).containsExactly(plain.rollout(id));
+        plain.advance(id, Town.AP);
+        var preview = new Preview(plain.state(), Town.OPERATOR);
+
+        assertThat(List.of(preview.stop(DIGITS, List.of()), preview.rollback(DIGITS, Optional.of(Town.V2), List.of()),
+                preview.nextRollout(DIGITS, Town.REGIONS)))
+                .allSatisfy(words -> assertThat(words).contains("the served model ranker"));
+        assertThat(preview.stop(DIGITS, List.of(Town.EU)) + preview.nextRollout(DIGITS, List.of(Town.EU)))
+                .doesNotContain("ranker");
     }
 }
