@@ -7,6 +7,7 @@ import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
+import io.althing.client.Listing;
 import io.althing.client.UserError;
 import io.althing.registry.Actor;
 import io.althing.registry.FreezeId;
@@ -37,7 +38,7 @@ final class UnfreezeCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FREEZE", arity = "0..1", description = "its id; without it the only one, or the only one for --models, whoever began it")
     private Optional<FreezeId> freeze = Optional.empty();
 
-    @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only for these, as for an urgent fix; the other models stay frozen, but for segments that are frozen only with these")
+    @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only for these, as for an urgent fix. Their waiting rollouts go on, so first abort one that should not. The other models stay frozen, but for segments that are frozen only with these")
     private List<String> models = List.of();
 
     @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log")
@@ -53,6 +54,9 @@ final class UnfreezeCommand implements Callable<Integer> {
             return cluster.print(remaining(client), (json, out) -> out.println("no freezes"));
         }
         List<String> segments = names.isEmpty() || cluster.json() ? List.of() : released(client, id.get(), names);
+        List<String> rollouts = names.isEmpty() || cluster.json()
+                ? List.of()
+                : underWay(client, Stream.concat(names.stream(), segments.stream()).toList());
         ObjectNode body = JsonNodes.object().put("reason", reason);
         names.forEach(body.withArray("models")::add);
         JsonNode left = client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
@@ -64,7 +68,26 @@ final class UnfreezeCommand implements Callable<Integer> {
         return cluster.print(left, (json, out) -> {
             out.println(lifted + (json.path("items").isEmpty() ? "; no freeze remains" : ". These remain:"));
             FreezeCommand.print(json, out);
+            rollouts.forEach(out::println);
         });
+    }
+
+    /** Whoever makes way for a fix may not know of the rollout that has waited. */
+    private static List<String> underWay(ApiClient client, List<String> models) {
+        var own = new Actor.Limits(models, List.of());
+        try {
+            return Listing.all(client, "/v1/rollouts?consistency=linearizable&active=true").path("items").valueStream()
+                    .filter(rollout -> List.of("running", "monitoring").contains(Views.text(rollout, "state"))
+                            && own.include(new ModelName(Views.text(rollout, "model"))))
+                    .map(rollout -> "this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
+                            + Views.text(rollout, "version")
+                            + "; if it should not go on: althing rollout abort " + Views.text(rollout, "id")
+                            + " --reason TEXT")
+                    .toList();
+        } catch (UserError unanswered) {
+            return List
+                    .of("these models' rollouts could not be read; to see which go on: althing rollout list --active");
+        }
     }
 
     /** The segments that the freeze holds only because it names one of these models. */

@@ -148,4 +148,16 @@ class FreezeCommandTest {
                 .map(name -> run("unfreeze", "--detailed-exit-codes", "--models=" + name))).containsExactly(8, 8, 7);
         assertThat(Stream.of("iris", "irsi", "i ris").map(name -> run("unfreeze", "--models=" + name))).containsOnly(2);
     }
+
+    @Test
+    void the_rollout_that_goes_on_when_a_model_is_released_is_named() {
+        String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"version\": \"v2\", \"state\": \"running\"}";
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
+                .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200,
+                        list(rollout, rollout.replace("iris", "churn")))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list(FREEZE));
+
+        assertThat(run("unfreeze", "--models=iris")).isZero();
+        assertThat(told.toString()).contains("iris v2", "althing rollout abort R1").doesNotContain("churn");
+    }
 }

@@ -111,7 +111,7 @@ class FreezeStoryTest {
                 .contains("frozen");
         assertThat(town.refused(OPERATOR,
                 new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, V3, List.of(AP), "")).detail())
-                .contains("would end the monitoring of v2", "frozen");
+                .contains("would end the monitoring of v2", "frozen", "rollout abort " + id);
     }
 
     @Test

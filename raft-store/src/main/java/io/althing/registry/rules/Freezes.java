@@ -188,7 +188,12 @@ final class Freezes {
                         .filter(part -> part.phase() == RegionRollout.Phase.MONITORING)
                         .flatMap(part -> wait(context.state(), former, part, context.at().time()).stream())
                         .map(wait -> DecisionContext.notNow(wait.rule(), "this rollout would end the monitoring of "
-                                + former.version() + ", but " + wait.detail())))
+                                + former.version() + ", but " + wait.detail()
+                                + (context.follows(FeatureLevel.METRICS)
+                                        ? ". If " + former.version()
+                                                + " should not become the stable version, first: althing rollout abort "
+                                                + former.id() + " --reason TEXT"
+                                        : ""))))
                 .findFirst();
     }
 }

@@ -5,6 +5,7 @@ import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Freeze;
 import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelVersion;
@@ -222,6 +223,10 @@ final class RolloutRequests {
         String remedy = context.follows(FeatureLevel.FREEZES)
                 ? "; wait for one of `althing rollout list --active`, or raise maxConcurrentRollouts"
                 : "";
+        if (running >= most && context.follows(FeatureLevel.METRICS)
+                && !Freeze.active(context.state(), context.at().time()).isEmpty()) {
+            remedy += ". Frozen ones count until their freeze ends; to make room: althing rollout abort ID --reason TEXT";
+        }
         return running < most
                 ? Optional.empty()
                 : Optional.of(DecisionContext.notNow("too-many-rollouts",
