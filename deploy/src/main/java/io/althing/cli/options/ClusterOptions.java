@@ -17,6 +17,7 @@ import io.althing.registry.ModelName;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -99,7 +100,8 @@ public final class ClusterOptions {
     }
 
     /** The cluster that {@code --target} and {@code --context} mean, be they given or not. */
-    public static Contexts.Context chosen(Optional<Path> target, Optional<String> context) {
+    public static Contexts.Context chosen(Optional<Path> given, Optional<String> context) {
+        Optional<Path> target = given.map(ClusterOptions::endpointsFile);
         if (target.isPresent() && context.isPresent()) {
             return new Contexts.Context(target.get(), Contexts.read().chosen(context)
                     .filter(chosen -> chosen.isAt(target.get()))
@@ -116,7 +118,13 @@ public final class ClusterOptions {
 
     /** What {@code ALTHING_TARGET} names; it outweighs the current context. */
     public static Optional<Path> targetOfEnvironment() {
-        return Optional.ofNullable(System.getenv("ALTHING_TARGET")).filter(file -> !file.isBlank()).map(Path::of);
+        return Optional.ofNullable(System.getenv("ALTHING_TARGET")).filter(file -> !file.isBlank()).map(Path::of)
+                .map(ClusterOptions::endpointsFile);
+    }
+
+    private static Path endpointsFile(Path target) {
+        // an empty path, as from a variable that is not set, would be the working directory
+        return !target.toString().isEmpty() && Files.isDirectory(target) ? target.resolve("endpoints.json") : target;
     }
 
     private Tokens tokens() {
