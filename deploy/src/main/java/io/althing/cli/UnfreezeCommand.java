@@ -53,8 +53,8 @@ final class UnfreezeCommand implements Callable<Integer> {
         if (id.isEmpty()) {
             return cluster.print(remaining(client), (json, out) -> out.println("no freezes"));
         }
-        List<String> segments = names.isEmpty() || cluster.json() ? List.of() : released(client, id.get(), names);
-        List<String> rollouts = names.isEmpty() || cluster.json()
+        List<String> segments = names.isEmpty() ? List.of() : released(client, id.get(), names);
+        List<String> rollouts = names.isEmpty()
                 ? List.of()
                 : underWay(client, Stream.concat(names.stream(), segments.stream()).toList());
         ObjectNode body = JsonNodes.object().put("reason", reason);
@@ -62,13 +62,14 @@ final class UnfreezeCommand implements Callable<Integer> {
         JsonNode left = client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
                 .withKey(UUID.randomUUID().toString())).json();
         unnamed.ifPresent(found -> cluster.progress("this was " + FreezeCommand.line(found)));
+        rollouts.forEach(cluster::progress);
         String lifted = "freeze " + id.get() + " is lifted"
                 + (names.isEmpty() ? "" : " for " + String.join(", ", names))
                 + (segments.isEmpty() ? "" : ", and with that for the segments " + String.join(", ", segments));
         return cluster.print(left, (json, out) -> {
             out.println(lifted + (json.path("items").isEmpty() ? "; no freeze remains" : ". These remain:"));
             FreezeCommand.print(json, out);
-            rollouts.forEach(out::println);
+
         });
     }
 
@@ -77,7 +78,7 @@ final class UnfreezeCommand implements Callable<Integer> {
         var own = new Actor.Limits(models, List.of());
         try {
             return Listing.all(client, "/v1/rollouts?consistency=linearizable&active=true").path("items").valueStream()
-                    .filter(rollout -> List.of("running", "monitoring").contains(Views.text(rollout, "state"))
+                    .filter(rollout -> List.of("running", "paused", "monitoring").contains(Views.text(rollout, "state"))
                             && own.include(new ModelName(Views.text(rollout, "model"))))
                     .map(rollout -> "this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
                             + Views.text(rollout, "version")

@@ -157,7 +157,15 @@ class FreezeCommandTest {
                         list(rollout, rollout.replace("iris", "churn")))
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list(FREEZE));
 
-        assertThat(run("unfreeze", "--models=iris")).isZero();
+        assertThat(run("unfreeze", "--models=iris", "-o", "json")).isZero();
         assertThat(told.toString()).contains("iris v2", "althing rollout abort R1").doesNotContain("churn");
+    }
+
+    @Test
+    void the_cluster_may_be_named_by_its_folder() {
+        region.answer("GET /v1/freezes", 200, list(FREEZE));
+
+        assertThat(Cli.run(told, "freeze", "--list", "--token=secret", "--target=" + endpoints.getParent())).isZero();
+        assertThat(told.toString()).contains("by olga: sale");
     }
 }
