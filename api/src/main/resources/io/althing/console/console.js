@@ -279,6 +279,15 @@ async function unseenLoss(button) {
   return now.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:|will not escalate/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
 }
 
+// A rollback without a version takes the newest, which may by now be somebody's fix. It is urgent, so it waits only a moment for the page.
+async function unseenVersion({dataset: {post, body}}) {
+  if (!post.endsWith('/rollback') || JSON.parse(body).version || sent.unsettled) return undefined;
+  const named = words => words?.match(/As of now that is (\S+):/)?.[1];
+  const shown = named(dialog.querySelector('#ask-what').textContent);
+  const now = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, 1000))?.what;
+  return named(now) && named(now) !== shown ? `By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}` : undefined;
+}
+
 // Pauses run out and windows open without a new revision of the rollout, and a person's word then holds for other regions.
 async function unseenRegions({dataset: {post, body, required, seen}}) {
   if (!post.endsWith('/promote') && !JSON.parse(body).withoutEvidence) return undefined;
@@ -319,17 +328,17 @@ async function send() {
   ok.disabled = true;
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = (await Promise.all([unseenQuarantine, unseenReplacement, unseenStop, unseenEnd, unseenLoss, unseenRegions, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
+  const news = (await Promise.all([unseenQuarantine, unseenReplacement, unseenStop, unseenEnd, unseenLoss, unseenVersion, unseenRegions, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
   if ((starts || /\/(lift-quarantine|approve|promote|resume|stage)$/.test(post)) && (!dialog.open || sent !== request)) return;
   if (news) {
     if (sent !== request) {
-      alert(`The abort was not sent, and the rollout goes on. ${news}`);
+      alert(`${post.endsWith('/abort') ? 'The abort was not sent, and the rollout goes on' : 'The rollback was not sent'}. ${news}`);
       return;
     }
     reopen();
     const what = dialog.querySelector('#ask-what');
-    what.textContent = /\/(abort|promote|resume)$/.test(post) ? news : `${what.textContent} ${news}`.trim();
+    what.textContent = /\/(abort|rollback|promote|resume)$/.test(post) ? news : `${what.textContent} ${news}`.trim();
     fault.textContent = `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
     ok.disabled = false;
     return;

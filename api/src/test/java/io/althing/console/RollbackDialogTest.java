@@ -91,11 +91,12 @@ class RollbackDialogTest {
     }
 
     @Test
-    void a_version_that_arrives_behind_the_dialog_and_is_taken_back_instead_is_named() throws Exception {
+    void a_version_that_arrives_behind_the_dialog_is_taken_back_only_at_a_second_press() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
-        var next = new VersionId("v3");
-        Moves.register(region, next);
-        Moves.rollOut(region, next, "[\"ap-south\"]", Town.AP, 0);
+        Moves.register(region, Town.V3);
+        Moves.rollOut(region, Town.V3, "[\"ap-south\"]", Town.AP, 0);
+        browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000);" + CONFIRM);
+        browser.await("ask.innerText.includes('By now this takes back v3')");
         browser.value(CONFIRM);
         browser.await("document.querySelector('#ask-cancel').textContent === 'Close' || !ask.open");
         assertThat(browser.text()).contains("v3 is rolled back in ap-south. If another version does harm");
