@@ -171,7 +171,7 @@ public final class FeatureLevel {
     /** From this level on, the limit of running rollouts holds however many requests await approval, and a wait names the region to take out. */
     public static final int MANY_REQUESTS = 30;
 
-    /** From this level on, the {@link Index} lists versions by their metrics, and refusals during a freeze name the abort. */
+    /** From this level on, the {@link Index} lists versions by their metrics, refusals during a freeze name the abort, and a monitoring says what that does. */
     public static final int METRICS = 31;
 
     private static final int OF_BUILD = Math.max(METRICS, CommandRules.newest(Command.class));

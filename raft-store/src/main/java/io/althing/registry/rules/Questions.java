@@ -47,7 +47,7 @@ public final class Questions {
                 .orElse("");
         return StepGates.wait(StepGates.FAILING, place.part().region() + " has seen " + place.rollout().version()
                 + " fail, and waits until it answers" + left
-                + (other.detail().equals(StepGates.compares(place))
+                + (other.detail().equals(StepGates.compares(state, place))
                         ? StepGates.orAbort(place)
                         : ". " + other.detail()));
     }

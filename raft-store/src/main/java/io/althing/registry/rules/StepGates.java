@@ -155,7 +155,7 @@ public final class StepGates {
                     : part.region() + " has not confirmed yet that it rolled " + rollout.version() + " back");
         }
         if (part.phase() == RegionRollout.Phase.MONITORING) {
-            return rolledBackByAgent(state, place).or(() -> wait("monitoring", compares(place)));
+            return rolledBackByAgent(state, place).or(() -> wait("monitoring", compares(state, place)));
         }
         if (part.full() || part.phase() == RegionRollout.Phase.ROLLED_BACK) {
             return wait("finished-here", part.region() + " is " + part.phase());
@@ -167,11 +167,13 @@ public final class StepGates {
         return Optional.empty();
     }
 
-    static String compares(RolloutSteps.Place place) {
+    static String compares(RegistryState state, RolloutSteps.Place place) {
         return place.part().region() + " compares " + place.rollout().version()
                 + " with the version before until it has served it for "
                 + place.policy().monitoring().map(m -> PolicyRanges.duration(m.durationMillis())).orElse("a while")
-                + orAbort(place);
+                + (FeatureLevel.agreed(state) >= FeatureLevel.METRICS
+                        ? "; to take it back from all users: althing rollout abort " + place.rollout().id()
+                        : orAbort(place));
     }
 
     /** Why no region of the rollout takes any step. */
