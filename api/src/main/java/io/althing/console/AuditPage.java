@@ -2,6 +2,7 @@ package io.althing.console;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
+import io.althing.registry.ModelName;
 import io.althing.search.AuditSearch;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,8 @@ public record AuditPage(PageLayout layout, Search search, List<StoryLine> entrie
     static AuditSearch.Query query(Search search) {
         EntryFilter filter = EntryFilter.ALL;
         for (String field : search.wanted().keySet()) {
-            filter = filter.with(EntryField.ofLabel(field).orElseThrow(), search.text(field));
+            filter = filter.with(EntryField.ofLabel(field).orElseThrow(),
+                    field.equals("model") ? ModelName.of(search.text(field)).value() : search.text(field));
         }
         return new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, search.fromIndex(), PAGE);
     }

@@ -89,7 +89,7 @@ public final class ConsoleResource implements Resource {
     public void bind(Routes routes) {
         pages.page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
                 (state, layout) -> Optional.of(Overview.of(state, api.store().status().leader(), layout, past)),
-                page -> page.with(agents.everywhere(), latest())));
+                page -> page.with(agents.everywhere(), latest()).with(cluster(page.layout()).nodes())));
         pages.page(routes, "/console/rollouts", this::rollouts);
         pages.page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);

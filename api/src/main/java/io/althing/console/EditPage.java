@@ -5,6 +5,8 @@ import io.althing.catalog.VersionEntry;
 import io.althing.registry.Actor;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
+import io.althing.registry.DeclaredStage;
+import io.althing.registry.Index;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.NodeId;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * The form that edits, renames or deletes a model or a version.
@@ -28,9 +31,11 @@ import java.util.SortedMap;
  * @param aliases those that follow a rename and go with a deletion
  * @param versions how many go with the model; 0 unless that is to be deleted
  * @param details change with those
+ * @param mlflowStage by which MLflow's clients may load the version, or one of the model
  */
 public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<VersionEntry> version,
-        Optional<String> refusal, List<String> aliases, long versions, Optional<ModelDetails> details) {
+        Optional<String> refusal, List<String> aliases, long versions, Optional<ModelDetails> details,
+        Optional<String> mlflowStage) {
 
     /** Stands in for the new name, which is not typed yet. */
     private static final String UNUSED = "unused-5f0c9b1e7a2d4c68";
@@ -91,7 +96,8 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
                             counted ? TableScan.keys(state, Table.VERSIONS, name + "/", Optional.empty()).count() : 0,
                             counted
                                     ? state.get(Table.MODEL_DETAILS, name.value())
-                                    : Optional.empty());
+                                    : Optional.empty(),
+                            mlflowStage(state, name, version));
                 });
     }
 
@@ -127,13 +133,12 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
         return version.map(VersionEntry::revision).orElse(model.revision());
     }
 
-    /** The stage by which MLflow's clients may load the version. */
-    public Optional<String> mlflowStage() {
-        return version.flatMap(entry -> switch (entry.declaredStage()) {
-            case PRODUCTION -> Optional.of("Production");
-            case STAGING -> Optional.of("Staging");
-            case NONE, ARCHIVED -> Optional.empty();
-        });
+    private static Optional<String> mlflowStage(RegistryState state, ModelName model, Optional<VersionEntry> version) {
+        return Stream.of(DeclaredStage.PRODUCTION, DeclaredStage.STAGING)
+                .filter(stage -> version.map(entry -> entry.declaredStage() == stage)
+                        .orElseGet(() -> Index.STAGES.complete(state)
+                                && Index.declared(state, stage, model + "/").findAny().isPresent()))
+                .findFirst().map(stage -> stage == DeclaredStage.PRODUCTION ? "Production" : "Staging");
     }
 
     /** Differs once a deletion would take anything else. */

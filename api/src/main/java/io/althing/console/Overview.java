@@ -138,6 +138,19 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 rollouts, models, happened);
     }
 
+    /** A copy in which a region's health begins with its nodes that are in trouble. */
+    Overview with(List<ClusterPage.Node> nodes) {
+        return new Overview(layout, needs, freezes, lanes.stream().map(lane -> {
+            Stream<String> troubled = nodes.stream()
+                    .filter(node -> node.style().equals("bad") && node.member().region().value().equals(lane.region()))
+                    .map(node -> "node " + node.member().node() + ": " + node.state());
+            return new Lane(lane.region(), lane.leads(),
+                    Stream.concat(troubled, Stream.of(lane.health())).filter(words -> !words.isEmpty())
+                            .collect(Collectors.joining("; ")),
+                    lane.agents(), lane.serving());
+        }).toList(), rollouts, models, latest);
+    }
+
     private static List<AgentNews> news(List<JsonNode> agents, String region) {
         return agents.stream().filter(page -> page.path("region").asText().equals(region)).map(AgentNews::new).toList();
     }

@@ -72,6 +72,8 @@ class ClusterPageTest extends OverviewSetUp {
                     .contains("expired</span> <time datetime=\"2026-01-01T12:01:00Z\"");
 
             Genesis.Member old = page.nodes().get(1).member();
+            assertThat(overview().with(page.nodes()).lanes()).extracting(Overview.Lane::health)
+                    .containsOnlyOnce("node " + old.node() + ": does not answer");
             town.does(Town.ADMIN, new Command.RecordMembership(old.node(), old.region(), old.peer(),
                     Command.MembershipChange.REMOVED, ""));
             town.does(Town.ADMIN, new Command.RecordMembership(new NodeId("eu-2"), old.region(), old.peer(),

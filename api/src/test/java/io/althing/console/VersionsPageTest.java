@@ -304,6 +304,7 @@ class VersionsPageTest {
                 new CatalogCommand.DeclareStage(Town.DIGITS, Town.V2, DeclaredStage.PRODUCTION, false));
         assertThat(page("/console/models/digits")).containsOnlyOnce("MLflow: Production");
         assertThat(page("/console/models/digits/versions/v2/delete")).contains("by the stage Production");
+        assertThat(page("/console/models/digits/delete")).contains("by the stage Production");
 
         Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
         Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 0);
