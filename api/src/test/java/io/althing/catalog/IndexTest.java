@@ -151,6 +151,7 @@ class IndexTest {
         SortedMap<String, String> metrics = new TreeMap<>(
                 Map.of("gain", (number * 37 % 1000 - 500) + "e-3", "fold", "" + number % 5));
         if (number % 10 == 0) {
+            metrics.put("rows", Long.toString((1L << 60) + number));
             metrics.put("gain/rare", number % 100 == 0 ? "NaN" : "0." + number);
         }
         IntStream.range(0, number % 150 == 0 ? 30 : 0).forEach(label -> metrics.put("f1_" + label, "1"));
@@ -234,7 +235,8 @@ class IndexTest {
     @CsvSource({"'', '', metric:gain", "digits, '', metric:gain:asc", "'', '', metric:fold",
             "'', '', metric:gain/rare:asc", "digits, gain>=0.4, newest",
             "'', gain>-0.05 gain<=0.05, name", "'', fold=2.0, metric:gain", "'', gain/rare!=0.1, oldest",
-            "'', f1_7, newest", "'', gain>=-0.2 gain<0.1, metric:gain", "'', gain>-0.2 gain<=0.1, metric:gain:asc",
+            "'', f1_7, newest", "'', rows>1152921504606847476, metric:rows:asc", "'', gain>=-0.2 gain<0.1, metric:gain",
+            "'', gain>-0.2 gain<=0.1, metric:gain:asc",
             "'', missing, newest"})
     void a_search_by_metrics_begins_with_few_rows_and_has_the_same_pages_as_without_the_index(String model,
             String conditions, String order) {

@@ -332,5 +332,6 @@ class VersionsPageTest {
 
         assertThat(page("/console/versions?model=Churn+2")).contains("A model card.").doesNotContain("The end.");
         assertThat(page("/console/models/" + model + "/versions/1")).contains("Churn 2", card, "s3://models/xgb");
+        assertThat(page("/console/audit?model=Churn+2")).contains("/console/models/" + model);
     }
 }
