@@ -68,7 +68,9 @@ public final class Condition {
 
     public static Optional<BigDecimal> number(String text) {
         try {
-            return text.length() > LONGEST_NUMBER ? Optional.empty() : Optional.of(new BigDecimal(text));
+            return text.length() > LONGEST_NUMBER || text.isEmpty() || Character.isLetter(text.charAt(0))
+                    ? Optional.empty()
+                    : Optional.of(new BigDecimal(text));
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
@@ -78,9 +80,14 @@ public final class Condition {
         return name;
     }
 
+    /** The value that it must equal. */
+    Optional<String> onlyValue() {
+        return Optional.of(value).filter(text -> operator.startsWith("="));
+    }
+
     /** The only value for which it holds, if the {@link Index} lists tags with that. */
     Optional<String> listedValue() {
-        return Optional.of(value).filter(text -> operator.startsWith("=") && number.isEmpty() && Index.lists(text));
+        return onlyValue().filter(text -> number.isEmpty() && Index.lists(text));
     }
 
     /** It holds for no number below this one. */

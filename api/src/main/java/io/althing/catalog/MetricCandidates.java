@@ -1,10 +1,10 @@
 package io.althing.catalog;
 
-import io.althing.registry.Index;
 import io.althing.registry.MetricIndex;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,8 +17,12 @@ record MetricCandidates(MetricIndex index, String prefix, List<Condition> condit
     /** If so many versions meet a condition, the newest of all probably fill a page sooner. */
     private static final int MANY = 2000;
 
-    /** Whether it has named all that can be on the page. */
-    boolean named(Selection<?> selection, Consumer<String> each) {
+    /**
+     * Whether it has named all that can be on the page.
+     *
+     * @param sketched whether sketches are a quick other way
+     */
+    boolean named(Selection<?> selection, boolean sketched, Consumer<String> each) {
         if (conditions.isEmpty() && order.by() != Order.By.METRIC) {
             return false;
         }
@@ -28,7 +32,8 @@ record MetricCandidates(MetricIndex index, String prefix, List<Condition> condit
                 each.accept(key);
             }
         };
-        boolean all = unranked.size() < MANY && (few(own) || (order.by() == Order.By.METRIC && best(selection, own)));
+        boolean all = unranked.size() < MANY
+                && (few(own) || (order.by() == Order.By.METRIC && best(selection, selection.limited(sketched, own))));
         if (all) {
             unranked.forEach(each);
         }
@@ -47,14 +52,14 @@ record MetricCandidates(MetricIndex index, String prefix, List<Condition> condit
         return false;
     }
 
-    private boolean best(Selection<?> selection, Consumer<String> each) {
+    private boolean best(Selection<?> selection, Predicate<String> each) {
         String lowest = lowest(order.metric());
         String highest = highest(order.metric());
 
         boolean ended = index.walk(order.metric(), order.descending(),
                 start -> selection.wants(start, start + "~") && lowest.compareTo(start + "~") <= 0
                         && start.compareTo(highest) <= 0,
-                Index.limited(0, each));
+                each);
         return ended && (on(order.metric()).findAny().isPresent()
                 || !selection.wants(order.withoutMetric(), order.withoutMetric() + "~"));
     }

@@ -5,6 +5,7 @@ import io.althing.registry.Index;
 import io.althing.registry.Model;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Sketching;
 import io.althing.registry.Table;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
     /** Every model, the newest first. */
     public static final ModelSearch ALL = new ModelSearch(Optional.empty(), Optional.empty(), List.of(),
             Period.ALWAYS, Order.NEWEST_FIRST);
+    private static final Sketching<Model, Model> WHOLE = new Sketching<>(Table.MODELS, model -> model,
+            model -> 320 + 2 * model.description().length());
 
     /** @throws IllegalArgumentException if the order is by a metric */
     public ModelSearch {
@@ -53,11 +56,15 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
                 .findFirst();
         if (tagged.isPresent()) {
             tagged.get().forEach(model -> named.accept(model.value()));
-        } else if (!selection.filledFrom(state, from -> Index.models(state, from), created, named)) {
-            boolean asStored = order.by() == Order.By.NAME && !order.descending();
-            state.scan(Table.MODELS, "", selection.after().filter(last -> asStored),
-                    hint(name.orElse("") + " " + owner.orElse("")))
-                    .map(RegistryState.Row::value).takeWhile(model -> !(asStored && selection.full())).forEach(each);
+        } else if (!selection.filledFrom(state, from -> Index.models(state, from), created,
+                selection.limited(true, named))) {
+            Hint hint = hint(name.orElse("") + " " + owner.orElse(""));
+            if (order.by() == Order.By.NAME && !order.descending()) {
+                state.scan(Table.MODELS, "", selection.after(), hint).map(RegistryState.Row::value)
+                        .takeWhile(model -> !selection.full()).forEach(each);
+            } else {
+                state.sketches(WHOLE, "", hint).forEach(each);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -22,6 +23,7 @@ final class Selection<T> {
     private static final Pattern TIME = Pattern.compile("0{4}([0-9]{15})1([0-9]{3})");
 
     private static final int AT_ONCE = 16;
+    private static final int SOON = 200;
 
     private final Order order;
     private final Optional<String> after;
@@ -53,10 +55,15 @@ final class Selection<T> {
 
     /** Whether a position between the two may still belong on the page. */
     boolean wants(String lowest, String highest) {
-        String from = order.descending() ? highest : lowest;
+
         String to = order.descending() ? lowest : highest;
         return after.filter(last -> direction.compare(to, last) <= 0).isEmpty()
-                && !(full() && direction.compare(from, first.lastKey()) > 0);
+                && !endsBefore(lowest, highest);
+    }
+
+    /** Whether the page is full of items that come before all positions between the two. */
+    boolean endsBefore(String lowest, String highest) {
+        return full() && direction.compare(order.descending() ? highest : lowest, first.lastKey()) > 0;
     }
 
     /** Whether it has a page, and an item that shows that another page follows. */
@@ -87,15 +94,22 @@ final class Selection<T> {
      * Reads a list by the time of creation, if the page is in that order and there is an index.
      *
      * @param list from a millisecond backwards
+     * @param each answers false to give up
      * @return whether the page is whole then
      */
     boolean filledFrom(RegistryState state, LongFunction<Stream<Index.Dated>> list, Period period,
-            Consumer<String> each) {
+            Predicate<String> each) {
         return order.by() == Order.By.CREATED && Index.complete(state)
                 && (order.descending()
-                        ? filledInAnyOrder(list, period, each)
+                        ? wanted(list.apply(newest(period)), period).allMatch(each)
                         : oldestFirst(list, period.since().map(Index::millis).orElse(0L),
-                                period.until().map(Index::millis).orElse(Long.MAX_VALUE), Index.limited(size, each)));
+                                period.until().map(Index::millis).orElse(Long.MAX_VALUE), each));
+    }
+
+    /** Hands on keys until it is time to give up, which is soon if there is a quick other way. */
+    Predicate<String> limited(boolean soon, Consumer<String> each) {
+        var left = new AtomicInteger(SOON + 2 * size);
+        return Index.limited(size, each).and(key -> !soon || left.decrementAndGet() > 0);
     }
 
     /** The list runs only backwards, so a long span of time is halved until its parts can be read whole. False as soon as {@code each} is. */

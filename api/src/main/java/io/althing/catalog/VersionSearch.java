@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,7 +33,6 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
         List<Condition> metrics, List<Condition> parameters, MadeOf madeOf, Period created, Order order) {
     /** If so many versions have a stage, the newest of all probably fill a page sooner. */
     private static final int MANY = 2000;
-    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
 
     public VersionSearch {
         tags = List.copyOf(tags);
@@ -98,34 +96,43 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
             }
         } else if (!Index.complete(state)
                 || !listed(state, selection, ofModel, keyed)) {
-            Hint hint = Hint.words(name.orElse("") + " " + madeOf.code().orElse("") + " "
-                    + madeOf.dataset().map(Sha256::value).orElse("") + " "
-                    + Stream.concat(metrics.stream(), parameters.stream()).map(Condition::name)
-                            .collect(Collectors.joining(" ")));
-            Stream<String> prefixes = model.isPresent() || needsAllModels(state)
-                    ? Stream.of(ofModel)
-                    : models(state, selection)
-                            .filter(row -> mayContribute(state, row, selection)).map(row -> row.name() + "/");
-            prefixes.forEach(prefix -> state.scan(Table.VERSIONS, prefix, Optional.empty(), hint)
-                    .map(RegistryState.Row::value).forEach(each));
+            var sketched = new SketchCandidates(this, selection, keyed);
+            Stream<Optional<String>> models = model.isPresent() || needsAllModels(state)
+                    ? Stream.of(model.map(ModelName::value))
+                    : models(state, selection).map(Optional::of);
+            models.forEach(one -> {
+                if (madeOf.equals(MadeOf.ANYTHING)) {
+                    sketched.name(state, one);
+                } else {
+                    state.scan(Table.VERSIONS, one.map(text -> text + "/").orElse(""), Optional.empty(), hint())
+                            .map(RegistryState.Row::value).forEach(each);
+                }
+            });
         }
     }
 
+    Hint hint() {
+        return Hint.words(name.orElse("") + " " + madeOf.code().orElse("") + " "
+                + madeOf.dataset().map(Sha256::value).orElse("") + " "
+                + Stream.concat(metrics.stream(), parameters.stream()).map(Condition::name)
+                        .collect(Collectors.joining(" ")));
+    }
+
     /** In an order by name they come in that order, so that a full page spares the rest. */
-    private Stream<Model> models(RegistryState state, Selection<ModelVersion> selection) {
-        if (order.by() != Order.By.NAME) {
-            return TableScan.of(state, Table.MODELS, "");
-        }
+    private Stream<String> models(RegistryState state, Selection<ModelVersion> selection) {
         List<String> names = TableScan.keys(state, Table.MODELS, "", Optional.empty()).toList();
+        boolean byName = order.by() == Order.By.NAME;
         return (order.descending() ? names.reversed() : names).stream()
-                .filter(each -> selection.wants(each + " ", each + " ~"))
-                .flatMap(each -> state.get(Table.MODELS, each).stream());
+                .filter(each -> !byName || selection.wants(each + " ", each + " ~"))
+                .filter(each -> (byName && created.equals(Period.ALWAYS)) || state.get(Table.MODELS, each)
+                        .filter(row -> mayContribute(state, row, selection)).isPresent());
     }
 
     /** Then one scan is quicker than one for each model. With an index, an order by time is scanned only if few match. */
     private boolean needsAllModels(RegistryState state) {
-        return created.equals(Period.ALWAYS)
-                && (order.by() == Order.By.METRIC || (order.by() == Order.By.CREATED && Index.complete(state)));
+        return (madeOf.equals(MadeOf.ANYTHING) && state.keeps(SketchCandidates.sketching(this))) || (created
+                .equals(Period.ALWAYS)
+                && (order.by() == Order.By.METRIC || (order.by() == Order.By.CREATED && Index.complete(state))));
     }
 
     /** Whether the index has named all candidates. */
@@ -150,12 +157,15 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                 return true;
             }
         }
+        boolean sketched = stages.isEmpty() && madeOf.equals(MadeOf.ANYTHING)
+                && (model.isPresent() || state.keeps(SketchCandidates.sketching(this)));
         if (Index.METRICS.complete(state) && !Index.isSmall(state, model)
-                && new MetricCandidates(new MetricIndex(state), ofModel, metrics, order).named(selection, each)) {
+                && new MetricCandidates(new MetricIndex(state), ofModel, metrics, order).named(selection, sketched,
+                        each)) {
             return true;
         }
         return selection.filledFrom(state, from -> Index.versions(state, Index.Time.CREATED, model, from), created,
-                each);
+                selection.limited(sketched, each));
     }
 
     /** The registry's time never goes back, so a model's versions were created between its creation and its last update. */
@@ -180,10 +190,7 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
     }
 
     private String position(ModelVersion version) {
-        String id = version.version().value();
-        // each number follows its length, so that 9 is before 10
-        String byName = version.model() + " "
-                + DIGITS.matcher(id).replaceAll(digits -> (digits.group().length() + 10) + digits.group());
+        String byName = version.model() + " " + VersionSketch.sortable(version.version());
         return switch (order.by()) {
             case NAME -> byName;
             case CREATED -> Selection.position(version.createdAt()) + byName;

@@ -11,6 +11,7 @@ import io.althing.registry.Model;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Sketching;
 import io.althing.registry.Table;
 import java.util.List;
 import java.util.NavigableSet;
@@ -100,6 +101,13 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
                     ? models(table, prefix, after).filter(row -> shows(row.value())).limit(limit)
                             .toList()
                     : whole.range(table, prefix, after, limit);
+        }
+
+        @Override
+        public <T, S> Stream<S> sketches(Sketching<T, S> sketching, String prefix, Hint given) {
+            return among.isPresent()
+                    ? RegistryState.super.sketches(sketching, prefix, given)
+                    : whole.sketches(sketching, prefix, hint).filter(this::shows);
         }
 
         @Override

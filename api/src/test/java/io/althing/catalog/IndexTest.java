@@ -34,6 +34,8 @@ import io.althing.registry.rules.Retention;
 import io.althing.store.Applier;
 import io.althing.store.LogRecord;
 import io.althing.store.MemoryKeyValue;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,7 +143,8 @@ class IndexTest {
         Command.RegisterVersion usual = Town.version(Town.V1);
         var lineage = new Lineage(Optional.of(Sha256.of("data" + number % 20)), Optional.empty(),
                 Optional.of(version(1)).filter(first -> number % 500 == 0),
-                Optional.empty(), Optional.of(number % 15 + "abcdef"), new TreeMap<>());
+                Optional.empty(), Optional.of(number % 15 + "abcdef"), new TreeMap<>(Map.of("rate",
+                        List.of("1e-3", "0.001", "0.0010000000001", "auto", "-0", "1e99", " auto").get(number % 7))));
         does(Town.OPERATOR,
                 new CatalogCommand.AddVersion(model, Optional.empty(), "", usual.artifacts(), usual.ioSchema(), lineage,
                         metrics(number), Origin.NONE, tags(number)));
@@ -250,6 +253,39 @@ class IndexTest {
             assertThat(page).isEqualTo(search.page(new Reading(false), after, 190));
             after = page.next();
         } while (after.isPresent());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', rate=0.001, ''", "digits, A1, rate, ''", "'', '', rate=auto, set", "'', 7, rate>0.001, ''",
+            "'', '', rate=0, ''",
+            "'', '', rate!=auto, ''", "digits, '', rate>=1e98, ''", "'', '', '', set!=a/0", "'', '', '', set<3",
+            "'', zz, '', ''"})
+    void sketches_lose_no_match_in_any_order(String model, String name, String parameter, String tag) {
+        List<Condition> parameters = parameter.isEmpty() ? List.of() : List.of(Condition.onParameter(parameter));
+        List<Condition> tags = tag.isEmpty() ? List.of() : List.of(Condition.onTag(tag));
+        List<ModelVersion> matches = state.all(Table.VERSIONS, model).stream().filter(row -> ModelSearch
+                .contains(row.version().value(), name)
+                && Condition.all(parameters, row.lineage().parameters())
+                && Condition.all(tags,
+                        state.get(Table.VERSION_DETAILS, Table.key(row.model(), row.version())).orElseThrow().tags()))
+                .toList();
+
+        for (String order : List.of("newest", "oldest", "name", "name:desc", "metric:rows", "metric:gain:asc")) {
+            var search = new VersionSearch(Optional.of(model).filter(one -> !one.isEmpty()).map(ModelName::new),
+                    Optional.of(name), tags, Set.of(), List.of(), parameters, MadeOf.ANYTHING, Period.ALWAYS,
+                    Order.of(order));
+            List<ModelVersion> found = new ArrayList<>();
+            Optional<String> next = Optional.empty();
+            do {
+                Optional<String> after = next;
+                Found<VersionEntry> page = applier.view(rows -> search.page(rows, after, 1 + matches.size() / 4))
+                        .value();
+                page.items().forEach(entry -> found.add(entry.version()));
+                next = page.next();
+            } while (next.isPresent());
+            found.sort(Comparator.comparing(row -> Table.key(row.model(), row.version())));
+            assertThat(found).as(order).isEqualTo(matches);
+        }
     }
 
     @Test

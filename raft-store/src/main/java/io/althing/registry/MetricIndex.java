@@ -21,7 +21,11 @@ public record MetricIndex(RegistryState state) {
 
     /** Sorts as numbers do; very close ones share a rank. The bits of a double do so once the sign is flipped, and all bits of a negative one. */
     public static String rank(BigDecimal number) {
-        long bits = Double.doubleToLongBits(number.doubleValue());
+        return rank(number.doubleValue());
+    }
+
+    public static String rank(double number) {
+        long bits = Double.doubleToLongBits(number);
         return HexFormat.of().toHexDigits(bits < 0 ? ~bits : bits ^ Long.MIN_VALUE);
     }
 

@@ -27,6 +27,16 @@ public interface RegistryState {
         return TableScan.rows(this, table, prefix, after);
     }
 
+    /** The sketches of a {@link #scan}, and perhaps of neighbouring rows; some may come twice. */
+    default <T, S> Stream<S> sketches(Sketching<T, S> sketching, String prefix, Hint hint) {
+        return scan(sketching.table(), prefix, Optional.empty(), hint).map(Row::value).map(sketching.of());
+    }
+
+    /** Whether the sketches of the whole table are quick to get. No result may depend on it. */
+    default boolean keeps(Sketching<?, ?> sketching) {
+        return false;
+    }
+
     record Row<T>(String key, T value) {}
 
     /** Every row under the prefix; only for tables that stay small. */

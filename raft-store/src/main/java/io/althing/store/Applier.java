@@ -193,7 +193,7 @@ public final class Applier {
             batch.put(KeyLayout.EDGE, grown.toBytes());
             batch.put(KeyLayout.FORMAT, ByteBuffer.allocate(Integer.BYTES).putInt(FORMAT).array());
             begun = reached.index();
-            batch.changedTables().forEach(table -> reads.changing(table, begun));
+            batch.changedRows().forEach(row -> reads.changing(row.table(), row.key(), begun));
             synchronized (writing) {
                 store.write(batch.toWriteSet());
             }

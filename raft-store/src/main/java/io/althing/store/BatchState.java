@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
  * The state as the commands of a batch see it: what earlier ones changed, over a memory of recently used rows, over what is
@@ -80,8 +80,8 @@ final class BatchState implements RegistryState {
         overlay.put(key, value);
     }
 
-    Stream<String> changedTables() {
-        return pending.keySet().stream().map(RowCache.Slot::table).distinct();
+    Set<RowCache.Slot> changedRows() {
+        return pending.keySet();
     }
 
     WriteSet toWriteSet() {

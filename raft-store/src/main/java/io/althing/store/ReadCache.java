@@ -3,6 +3,7 @@ package io.althing.store;
 import io.althing.registry.Hint;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
+import io.althing.registry.Sketching;
 import io.althing.registry.Table;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ final class ReadCache {
     private final Map<String, Long> changedAt = new ConcurrentHashMap<>();
     private final LinkedHashMap<Query, Result> results = new LinkedHashMap<>(1024, 0.75f, true);
     private final Repeats repeats = new Repeats();
+    private final SketchCache sketches = new SketchCache(Runtime.getRuntime().maxMemory() / 8);
     private long bytes;
 
     private enum Kind {
@@ -43,7 +45,8 @@ final class ReadCache {
     }
 
     /** Must be called before the batch that ends at this log index is written. */
-    void changing(String table, long index) {
+    void changing(String table, String key, long index) {
+        sketches.changing(table, key, index);
         changedAt.put(table, index);
     }
 
@@ -65,6 +68,16 @@ final class ReadCache {
             @Override
             public <T> Stream<Row<T>> scan(Table<T> table, String prefix, Optional<String> after, Hint hint) {
                 return new StoredState(snapshot, rows).scan(table, prefix, after, hint);
+            }
+
+            @Override
+            public <T, S> Stream<S> sketches(Sketching<T, S> sketching, String prefix, Hint hint) {
+                return sketches.sketches(new StoredState(snapshot, rows), index, sketching, prefix, hint);
+            }
+
+            @Override
+            public boolean keeps(Sketching<?, ?> sketching) {
+                return sketches.keeps(sketching);
             }
 
             @Override

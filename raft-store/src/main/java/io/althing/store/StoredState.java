@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The registry's rows as they lie in a key-value view. */
@@ -58,9 +59,23 @@ final class StoredState implements RegistryState {
 
     @Override
     public <T> Stream<Row<T>> scan(Table<T> table, String prefix, Optional<String> after, Hint hint) {
-        return TableScan
-                .pages((last, limit) -> entries(table, prefix, last, limit),
-                        entry -> KeyLayout.keyOf(table, entry.key()), after)
+        return scan(table, (last, limit) -> entries(table, prefix, last, limit), after, hint);
+    }
+
+    /** Like {@link #scan}, from a key up to before another. */
+    <T> Stream<Row<T>> between(Table<T> table, String from, String until, Hint hint) {
+        return scan(table, (last, limit) -> view.range(KeyLayout.row(table, last.map(key -> key + '\0').orElse(from)),
+                KeyLayout.row(table, until), limit), Optional.empty(), hint);
+    }
+
+    List<String> keysBetween(Table<?> table, String from, String until, int limit) {
+        return view.range(KeyLayout.row(table, from), KeyLayout.row(table, until), limit).stream()
+                .map(entry -> KeyLayout.keyOf(table, entry.key())).toList();
+    }
+
+    private <T> Stream<Row<T>> scan(Table<T> table, BiFunction<Optional<String>, Integer, List<KeyValue.Entry>> read,
+            Optional<String> after, Hint hint) {
+        return TableScan.pages(read, entry -> KeyLayout.keyOf(table, entry.key()), after)
                 .mapMulti((entry, found) -> {
                     String key = KeyLayout.keyOf(table, entry.key());
                     if (hint.mayMatch(key, new String(entry.value(), StandardCharsets.UTF_8))) {

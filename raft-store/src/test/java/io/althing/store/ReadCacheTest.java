@@ -3,18 +3,26 @@ package io.althing.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Command;
+import io.althing.registry.Hint;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Sketching;
 import io.althing.registry.Table;
+import io.althing.registry.Tag;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A view shows the state at its index, however often the same was read before or after it. */
 class ReadCacheTest {
+    private static final Sketching<Tag, String> VALUES = new Sketching<>(Table.TAGS, Tag::value, String::length);
+
     private final Twins town = new Twins();
     private final SplittableRandom random = new SplittableRandom(7);
 
@@ -27,7 +35,7 @@ class ReadCacheTest {
         return List.of(state.get(Table.TAGS, "digits/0"), state.all(Table.TAGS, "digits/"),
                 state.keys(Table.TAGS, "digits/", Optional.empty(), 2),
                 state.range(Table.TAGS, "digits/", Optional.of("digits/0"), 2),
-                state.keys(Table.INDEX, "", Optional.empty(), 9));
+                state.keys(Table.INDEX, "", Optional.empty(), 9), state.sketches(VALUES, "", Hint.words("")).toList());
     }
 
     private void write() {
@@ -65,5 +73,37 @@ class ReadCacheTest {
         List<?> third = Stream.generate(() -> town.one().view(ReadCacheTest::read).value()).limit(3).toList().getLast();
         town.does(Town.OPERATOR, new Command.CreateModel(new ModelName("other"), "", "olga"));
         assertThat(town.one().view(ReadCacheTest::read).value().get(2)).isSameAs(third.get(2));
+    }
+
+    @Test
+    void after_a_write_only_its_neighbours_are_sketched_again() {
+        IntStream.range(0, 600).forEach(number -> create("m" + number));
+        var made = new AtomicInteger();
+        var names = new Sketching<>(Table.MODELS, model -> {
+            made.incrementAndGet();
+            return model.name().value();
+        }, String::length);
+        Function<String, List<String>> under = prefix -> town.one()
+                .view(state -> state.sketches(names, prefix, Hint.words("")).toList()).value();
+        assertThat(under.apply("m3")).contains("m3", "m399");
+        assertThat(under.apply("")).hasSize(601);
+
+        for (String name : List.of("a", "m3a", "m2z", "z")) {
+            made.set(0);
+            create(name);
+
+            assertThat(under.apply("")).isEqualTo(town.state().keys(Table.MODELS, "", Optional.empty(), 999));
+            assertThat(made).hasValueLessThan(256);
+        }
+        var stored = (StoredState) town.one().state(town.one().store());
+        var tiny = new SketchCache(1);
+        assertThat(tiny.sketches(stored, 1, names, "m3", Hint.words(""))).contains("m399");
+        assertThat(tiny.sketches(stored, 1, names, "", Hint.words(""))).as("with its memory used up")
+                .isEqualTo(under.apply(""));
+        assertThat(tiny.keeps(names)).isFalse();
+    }
+
+    private void create(String model) {
+        town.does(Town.OPERATOR, new Command.CreateModel(new ModelName(model), "", "olga"));
     }
 }
