@@ -4,6 +4,7 @@
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1>Policies</h1><a class="button" href="/console/policies/history">History</a></div>
 <p class="lead">@if(page.active() == 0)The regions have not agreed on policies yet; those built in hold.@else Set ${page.active()} is active: the regions agreed on all of these files together.@endif</p>
+<div>@for(String fault : page.faults())<p class="bad">${fault}</p>@endfor</div>
 @if(!page.hasGlobal())<p>No global policy was proposed yet. <a href="/console/policies/edit">Write one</a></p>@endif
 @if(page.candidate().isPresent())
 !{var candidate = page.candidate().get();}

@@ -16,12 +16,21 @@ record AgentNews(JsonNode page) {
             troubles.add("its agent has no quorum: " + agent.path("link").path("trouble").asText());
         }
         agent.path("troubles").forEach(trouble -> troubles.add(trouble.asText()));
-        JsonNode faults = agent.path("policyFaults");
-        if (!faults.isEmpty()) {
-            troubles.add("its policy file does not count: " + faults.path(0).asText()
-                    + (faults.size() > 1 ? " (and " + (faults.size() - 1) + " more)" : ""));
-        }
+        policyFault(agent).ifPresent(fault -> troubles.add("its policy file does not count: " + fault));
         return String.join("; ", troubles);
+    }
+
+    private static Optional<String> policyFault(JsonNode agent) {
+        JsonNode faults = agent.path("policyFaults");
+        return faults.valueStream().findFirst()
+                .map(first -> first.asText() + (faults.size() > 1 ? " (and " + (faults.size() - 1) + " more)" : ""));
+    }
+
+    /** A sentence for each file that its agent cannot propose. */
+    static List<String> faultyFiles(List<JsonNode> agents) {
+        return agents.stream().flatMap(agent -> policyFault(agent).map(fault -> "the policy file on the disk of "
+                + (agent.path("region").asText() + " " + agent.path("name").asText()).strip() + " does not count: "
+                + fault).stream()).toList();
     }
 
     /** What the agent serves of a model that has no canary there, if it has no quorum and so cannot report a rollback. */

@@ -105,7 +105,7 @@ public final class ConsoleResource implements Resource {
         pages.page(routes, "/console/freeze", context -> new Draft<>("freeze", "Freeze rollouts", "rollouts",
                 (state, layout) -> Optional.of(FreezePage.of(state, layout)), UnaryOperator.identity()));
         bindModels(routes);
-        policies.bind(routes, pages);
+        policies.bind(routes, pages, agents);
         pages.page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
                 (state, layout) -> Optional.of(layout), this::cluster));
         routes.plain(HttpMethod.GET, NodeWatch.PATH, call -> Future.succeededFuture(

@@ -22,6 +22,8 @@ public record Figures(String region, String verdict, String reason, List<String>
         String chart) {
     /** An upper bound of so many times the estimate tells nothing; it usually comes from a histogram's last bucket. */
     private static final double UNBOUNDED = 20;
+    /** A value of 0 counts as the least of the histogram, so such a ratio has no meaningful size. */
+    private static final double HUGE = 1000;
 
     public Figures {
         signals = List.copyOf(signals);
@@ -116,12 +118,14 @@ public record Figures(String region, String verdict, String reason, List<String>
                                 + judged("%." + digits + "f", percent * Math.clamp(high, -1, 1))
                         : judged("%." + Math.max(2, digits) + "f points", percent * Math.clamp(estimate, -1, 1));
             }
-            case "quantile" -> range
-                    ? String.format(Locale.ROOT, "%.2f ", low)
-                            + (high > UNBOUNDED * Math.max(1, estimate)
-                                    ? "or more"
-                                    : String.format(Locale.ROOT, "to %.2f", high))
-                    : String.format(Locale.ROOT, "× %.2f", estimate);
+            case "quantile" -> low > HUGE
+                    ? (range ? "1000 or more" : "over × 1000")
+                    : range
+                            ? String.format(Locale.ROOT, "%.2f ", low)
+                                    + (high > UNBOUNDED * Math.max(1, estimate)
+                                            ? "or more"
+                                            : String.format(Locale.ROOT, "to %.2f", high))
+                            : String.format(Locale.ROOT, "× %.2f", estimate);
             default -> range
                     ? signed(low) + " to " + signed(high)
                     : signed(estimate);

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  */
 public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton>> inOneRegion, RegionChoice regions,
-        ModelEntry entry, List<Rollout> open, List<Alias> aliases,
+        ModelEntry entry, List<Rollout> open, List<Pointer> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,
         List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
@@ -66,6 +66,16 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         }
     }
 
+    /** An alias, and whether its version is quarantined. */
+    public record Pointer(String name, VersionId version, boolean quarantined) {
+        static Pointer of(RegistryState state, Alias alias) {
+            return new Pointer(alias.name().value(), alias.version(),
+                    state.get(Table.VERSIONS, Table.key(alias.model(), alias.version()))
+                            .flatMap(version -> io.althing.registry.rules.Segments.quarantine(state, version))
+                            .isPresent());
+        }
+    }
+
     /** What served where, as SVG for wide windows and for phones; empty if nothing did. */
     public record Chart(String wide, String narrow) {
         static final Chart NONE = new Chart("", "");
@@ -77,7 +87,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                 .map(model -> new ModelPage(layout.about(name), recall,
                         RegionButton.of(new Preview(state, layout.actor()), name, recall),
                         RegionChoice.of(state, name, layout), model, open(state, name),
-                        state.all(Table.ALIASES, name + "/"),
+                        state.all(Table.ALIASES, name + "/").stream().map(alias -> Pointer.of(state, alias)).toList(),
                         new Segments(Segment.of(state, name), Segment.heldBy(state, name)),
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
@@ -110,7 +120,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     }
 
     public List<String> aliasesOf(VersionId version) {
-        return aliases.stream().filter(alias -> alias.version().equals(version)).map(alias -> alias.name().value())
+        return aliases.stream().filter(alias -> alias.version().equals(version)).map(Pointer::name)
                 .toList();
     }
 
@@ -203,7 +213,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         lineage.base().ifPresent(base -> words.add("base " + base));
         lineage.allComponents().forEach(part -> words.add("component " + part));
         lineage.allFeatures().forEach(set -> words.add("features " + set));
-        lineage.dataset().ifPresent(data -> words.add("data " + data.value().substring(0, 12)));
+
         lineage.code().ifPresent(code -> words.add("code " + code));
         lineage.trainer().filter(trainer -> !trainer.equals(version.description())).ifPresent(words::add);
         lineage.run().ifPresent(run -> words.add("run " + run));

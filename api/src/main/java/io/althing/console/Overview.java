@@ -127,7 +127,9 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
 
     Overview with(List<JsonNode> agents, List<StoryLine> happened) {
         return new Overview(layout,
-                Stream.concat(needs.stream(), rollouts.stream().flatMap(journey -> withoutUsers(agents, journey)))
+                Stream.of(needs.stream(), rollouts.stream().flatMap(journey -> withoutUsers(agents, journey)),
+                        AgentNews.faultyFiles(agents).stream().map(words -> new Need(words, "/console/policies")))
+                        .flatMap(each -> each)
                         .toList(),
                 freezes, lanes.stream().map(lane -> new Lane(lane.region(), lane.leads(),
                         Stream.of(lane.health(), health(agents, lane.region())).filter(words -> !words.isEmpty())

@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.files.EditedText;
 import io.althing.page.FieldChange;
 import io.althing.page.PolicyChanges;
@@ -20,11 +21,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the regions agreed on, what is proposed, and who objects. */
-public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> candidate, List<File> files) {
+public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> candidate, List<File> files,
+        List<String> faults) {
     private static final String ALL = "all regions";
 
     public PoliciesPage {
         files = List.copyOf(files);
+        faults = List.copyOf(faults);
     }
 
     /**
@@ -63,7 +66,11 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
                         : language.changes(Policies.region(state, now.active(), file.policy().region()),
                                 file.policy()),
                 text(state, file.file()), PolicyChanges.fields(RegionPolicy.class, file.policy()))));
-        return new PoliciesPage(layout, now.active(), candidate(state), files);
+        return new PoliciesPage(layout, now.active(), candidate(state), files, List.of());
+    }
+
+    PoliciesPage with(List<JsonNode> agents) {
+        return new PoliciesPage(layout, active, candidate, files, AgentNews.faultyFiles(agents));
     }
 
     /** The regions that have not voted on the candidate. */

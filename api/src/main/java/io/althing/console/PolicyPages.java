@@ -33,9 +33,10 @@ final class PolicyPages {
         this.log = log;
     }
 
-    void bind(Routes routes, PageServer pages) {
+    void bind(Routes routes, PageServer pages, AgentPages agents) {
         pages.page(routes, "/console/policies", context -> new Draft<>("policies", "Policies", "policies",
-                (state, layout) -> Optional.of(PoliciesPage.of(state, language, layout)), UnaryOperator.identity()));
+                (state, layout) -> Optional.of(PoliciesPage.of(state, language, layout)),
+                page -> page.with(agents.everywhere())));
         pages.page(routes, "/console/policies/history", context -> {
             Optional<Long> newest = number(context, "from");
             return new Draft<>("policyHistory", "History of policies", "policies",

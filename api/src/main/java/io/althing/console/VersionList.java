@@ -16,6 +16,7 @@ import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -58,7 +59,9 @@ public record VersionList(PageLayout layout, Search search, List<VersionEntry> v
         return new VersionSearch(search.get("model", ModelName::of), search.get("name"),
                 search.several("tag", Condition::onTag), Set.copyOf(search.several("stage", Stage::of)),
                 search.several("metric", Condition::onMetric), search.several("parameter", Condition::onParameter),
-                new MadeOf(search.get("parent", VersionId::new), search.get("run"), search.get("dataset", Sha256::new),
+                new MadeOf(search.get("parent", VersionId::new), search.get("run"),
+                        search.get("dataset",
+                                text -> new Sha256(text.toLowerCase(Locale.ROOT).replaceFirst("^sha256:", ""))),
                         search.get("code"), search.get("features", Dependency::new),
                         search.get("component", Dependency::new),
                         search.get("base", VersionId::new)),

@@ -67,6 +67,11 @@ final class Suggestions {
                 .flatMap(vote -> {
                     List<Event.RegionAdvanced> steps = events(story, Event.RegionAdvanced.class)
                             .filter(step -> step.region().equals(vote.region())).toList();
+                    if (vote.basis().contains(", and so does stable")) {
+                        return Optional.of(new Suggestion(
+                                "In " + vote.region() + ", the stable version missed the slo too",
+                                "Look for a cause that both versions share, or set an slo in spec.analysis.metrics that the stable version meets"));
+                    }
                     return steps.size() == 1 ? first(vote, steps.getFirst().weightBasisPoints()) : later(vote, steps);
                 });
     }

@@ -125,8 +125,9 @@ async function show() {
         if (fresh.querySelector('[data-proposes]') && !content.querySelector('[data-proposes]')) location.reload();
       } else {
         replace(fresh);
-        tag = answer.headers.get('ETag') ?? '';
       }
+      // a form is never replaced, so it need not be made again until something changes
+      if (!still() || content.querySelector('form.form')) tag = answer.headers.get('ETag') ?? '';
     }
     answered = Date.now();
     silence.hidden = true;

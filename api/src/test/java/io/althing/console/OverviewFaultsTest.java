@@ -78,6 +78,8 @@ class OverviewFaultsTest extends OverviewSetUp {
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.confirmAll();
         assertThat(needs()).singleElement().asString().contains("the alias production still points to digits v2");
+        assertThat(ModelPage.Pointer.of(town.state(), town.state().all(Table.ALIASES, "").getFirst()).quarantined())
+                .isTrue();
 
         town.doesAt(Town.OPERATOR, town.state().all(Table.ALIASES, "").getFirst().revision(), production);
         assertThat(needs()).isEmpty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.althing.page.Page;
 import io.althing.registry.Command;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
@@ -80,6 +81,11 @@ class OverviewTest extends OverviewSetUp {
         assertThat(Overview.of(town.state(), Optional.empty(), layout, past).with(List.of(agent), List.of()).lanes())
                 .extracting(Overview.Lane::health)
                 .contains("its policy file does not count: p.yaml: too large (and 1 more)");
+        String fault = "the policy file on the disk of eu-west does not count: p.yaml";
+        assertThat(Overview.of(town.state(), Optional.empty(), layout, past).with(List.of(agent), List.of()).needs())
+                .anyMatch(need -> need.words().startsWith(fault));
+        assertThat(Page.of("console/policies.jte",
+                PoliciesPage.of(town.state(), new StoredPolicies(), layout).with(List.of(agent)))).contains(fault);
     }
 
     /** A minor metric of v3 fails in ap-south, and the others keep the version. */

@@ -126,13 +126,13 @@ class HistoryResourceTest {
     }
 
     private RollbackVoteId findsHarm(String rollout, Region place) {
-        return findsHarm(rollout, place, Papers.evidence(9, 4.7));
+        return findsHarm(rollout, place, Papers.evidence(9, 4.7), "accuracy fell");
     }
 
-    private RollbackVoteId findsHarm(String rollout, Region place, RegionEvidence evidence) {
+    private RollbackVoteId findsHarm(String rollout, Region place, RegionEvidence evidence, String basis) {
         var vote = new RollbackVoteId(VOTE + votes++);
         region.propose(Town.agent(place), new Command.OpenRollbackVote(vote, new RolloutId(rollout), place,
-                evidence, "accuracy fell", Blob.of("[]".getBytes(StandardCharsets.UTF_8)),
+                evidence, basis, Blob.of("[]".getBytes(StandardCharsets.UTF_8)),
                 new JournalRef("journal", votes), Town.signed(place)));
         return vote;
     }
@@ -212,12 +212,22 @@ class HistoryResourceTest {
         var uncounted = new RegionEvidence.ArmCounts(200, 0);
         var latency = new RegionEvidence.Metric("latency_p95", MetricRule.Kind.QUANTILE, "ratio 1.2", rate.share(),
                 rate.components(), uncounted, uncounted);
-        findsHarm(rollout, Town.AP, new RegionEvidence(9, known.rollback(), known.promote(), List.of(rate, latency)));
+        findsHarm(rollout, Town.AP, new RegionEvidence(9, known.rollback(), known.promote(), List.of(rate, latency)),
+                "accuracy fell");
 
         assertThat(postmortem(rollout).getJsonArray("regions").getJsonObject(0).getJsonArray("metrics")
                 .getJsonObject(1).getString("kind")).isEqualTo("quantile");
         assertThat(region.anyone().with("Accept", "text/markdown").get("/v1/rollouts/" + rollout + "/postmortem")
                 .body()).contains("| accuracy |").doesNotContain("| latency_p95 |");
+    }
+
+    @Test
+    void no_smaller_step_is_advised_if_stable_misses_the_slo_too() {
+        String rollout = rollout("v2", "better");
+        advance(rollout, Town.AP);
+        findsHarm(rollout, Town.AP, Papers.evidence(9, 4.7), "the canary misses the slo of 2 %, and so does stable");
+
+        assertThat(facts(postmortem(rollout))).containsExactly("In ap-south, the stable version missed the slo too");
     }
 
     @Test
