@@ -193,6 +193,10 @@ final class PageServer {
     private static void logRefusal(Routes routes, RoutingContext context, Judgement judged) {
         if (judged instanceof Judgement.Refused refused) {
             routes.denied(context, Problem.of("bad-token", 401, refused.detail()));
+            if (context.request().getHeader("Authorization") == null) {
+                // or an open form would be logged as somebody who tries the token each second
+                routes.sessions().end(context.request());
+            }
         }
     }
 

@@ -139,6 +139,9 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
         if (reach != Reach.GONE && !recall.map(Recall::allowed).orElse(true)) {
             notes.add("A rollback needs the role operator for " + rollout.model() + " in at least one region.");
         }
+        if (reach == Reach.MAY_RETURN && recall.filter(own -> !own.regions().isEmpty()).isPresent()) {
+            notes.add("A quarantine needs the role operator in all regions.");
+        }
         recall.flatMap(Recall::main).filter(main -> !notes.isEmpty()).ifPresent(
                 main -> notes.add("For a segment, the roles must also hold for its main model " + main + "."));
         return notes;

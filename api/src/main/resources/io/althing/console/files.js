@@ -61,7 +61,7 @@ class Messages {
 
   async #bytes(at, length) {
     if (at < this.#from || Math.min(at + length, this.file.size) > this.#from + this.#window.length) {
-      this.#window = await bytes(this.file, at, at + Math.max(length, 1 << 16));
+      this.#window = await bytes(this.file, at, at + Math.max(length, 1 << 18));
       this.#from = at;
     }
     return this.#window.subarray(at - this.#from, at - this.#from + length);

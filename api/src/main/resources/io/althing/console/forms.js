@@ -62,11 +62,17 @@ function onSubmit(act) {
     button.disabled = true;
     fault.textContent = '';
     addEventListener('beforeunload', stay);
+    // what is typed from now on would be lost
+    const focused = document.activeElement;
+    const fields = [...form.querySelectorAll('input:enabled, textarea:enabled')];
+    for (const each of fields) each.disabled = true;
     const next = await act().catch(({message}) => {
       // a refusal speaks for its own try only
       fault.textContent = (unsettled.open && !message.includes(DOUBT) ? `Your earlier try ${DOUBT}, or may still do so. This one failed: ` : '') + message;
     });
     removeEventListener('beforeunload', stay);
+    for (const each of fields) each.disabled = false;
+    if (fields.includes(focused)) focused.focus({preventScroll: true});
     // the next page may load slowly; its loading may be stopped, and Back may restore this one
     button.disabled = Boolean(next);
     const enable = () => { button.disabled = false; };
@@ -198,6 +204,9 @@ async function newVersion() {
   const isOnnx = () => field('format').toLowerCase() === 'onnx';
   const sent = new Set();
   let offered;
+  let reading;
+  let turns = 0;
+  const plainNote = note.textContent;
   if (registered) form.elements.ioSchema.value = written(registered);
 
   // as an agent chooses it
@@ -211,11 +220,14 @@ async function newVersion() {
     return {file, ...read, missing: read.weights.find(name => !files.some(each => each.name === name))};
   }
 
-  async function describe() {
+  async function describe(turn) {
     fault.textContent = '';
+    Object.assign(note, {className: 'note', textContent: plainNote});
     if (!isOnnx() || !form.elements.files.files.length) return;
+    note.textContent = 'Reading the file…';
     try {
       const {file, schema} = await inspect();
+      if (turn !== turns) return;
       const described = registered ? likeRegistered(schema, registered) : schema;
       const text = written(described);
       const warning = registered && schemaWarning(described, registered, served);
@@ -224,8 +236,13 @@ async function newVersion() {
       note.className = warning ? 'doubtful' : 'note';
       note.textContent = `Read from ${file.name}. ${warning || (registered ? `They are those of ${served}, which is served.` : '')}`;
     } catch (why) {
-      fault.textContent = why.message;
+      if (turn === turns) [note.textContent, fault.textContent] = [plainNote, why.message];
     }
+  }
+
+  function read() {
+    const turn = ++turns;
+    reading = describe(turn).then(() => { if (turn === turns) reading = undefined; });
   }
 
   async function store(file, name, format) {
@@ -236,11 +253,15 @@ async function newVersion() {
     return {name, format, digest, size: file.size};
   }
 
-  form.elements.files.addEventListener('change', describe);
+  form.elements.files.addEventListener('change', read);
   // choosing the same path again counts as cancel, although the file may be a new export
-  form.elements.files.addEventListener('cancel', describe);
-  form.elements.format.addEventListener('change', describe);
+  form.elements.files.addEventListener('cancel', read);
+  form.elements.format.addEventListener('change', read);
   onSubmit(async () => {
+    if (reading) {
+      await reading;
+      if (note.className === 'doubtful') throw new Error(`${note.textContent} ${AGAIN} to register it all the same`);
+    }
     const version = field('version');
     // a field called dataset would hide the form's own
     const [dataset, ...datasets] = items('data');

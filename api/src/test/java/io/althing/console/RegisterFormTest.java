@@ -66,7 +66,24 @@ class RegisterFormTest {
             assertThat(warning(browser, "[1, -1]", "ab")).isEmpty();
             assertThat(warning(browser, "[-1, 4]", "ab")).contains("cannot be rolled out");
             assertThat(warning(browser, "[-1, -1]", "ba")).contains("another order");
+            requireSchemaOfAFileThatIsStillRead(browser, model);
         }
+    }
+
+    private static void requireSchemaOfAFileThatIsStillRead(Chromium browser, Path model) throws Exception {
+        browser.value("""
+                const read = Blob.prototype.arrayBuffer, disk = new Promise(resolve => window.release = resolve);
+                Blob.prototype.arrayBuffer = function () { return disk.then(() => read.call(this)); }; 0""");
+        browser.type("[name=version]", "v2");
+        browser.type("[name=ioSchema]", "{}");
+        browser.choose("[name=files]", model.toAbsolutePath().normalize());
+        browser.await("document.body.innerText.includes('Reading the file')");
+        browser.press("Register");
+        browser.await("document.forms.register.description.disabled");
+        browser.value("release()");
+        browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
+        browser.follow("v2");
+        assertThat(browser.text()).contains("input x\tBYTES [-1]");
     }
 
     /** For a file with this input and these outputs, while a version with an open input and the outputs a and b is served. */

@@ -91,6 +91,9 @@ class SignInTest {
 
             assertThat(answer(region, "GET /healthz", session)).startsWith("HTTP/1.1 200");
             assertThat(answer(region, "GET /v1/cluster", session)).startsWith("HTTP/1.1 401").contains("bad-token");
+            assertThat(answer(region, "GET /console/models", session)).startsWith("HTTP/1.1 303");
+            assertThat(answer(region, "GET /v1/cluster", session)).as("a page has ended the session")
+                    .startsWith("HTTP/1.1 401").doesNotContain("bad-token");
         }
     }
 
