@@ -7,9 +7,12 @@ import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sketching;
 import io.althing.registry.Table;
+import io.althing.registry.Tag;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The models that meet all conditions.
@@ -23,6 +26,12 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
             Period.ALWAYS, Order.NEWEST_FIRST);
     private static final Sketching<Model, Model> WHOLE = new Sketching<>(Table.MODELS, model -> model,
             model -> 320 + 2 * model.description().length());
+
+    private static final Sketching<Tag, TagSketch> TAGS = new Sketching<>(Table.TAGS,
+            tag -> new TagSketch(tag.model(), ValueSketch.of(Map.of(tag.key(), tag.value()))), sketch -> 192);
+    private static final int MANY = 1000;
+
+    private record TagSketch(ModelName model, ValueSketch tag) {}
 
     /** @throws IllegalArgumentException if the order is by a metric */
     public ModelSearch {
@@ -53,7 +62,7 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
         Optional<List<ModelName>> tagged = tags.stream()
                 .flatMap(tag -> tag.listedValue().flatMap(value -> Index.taggedModels(state, tag.name(), value))
                         .stream())
-                .findFirst();
+                .findFirst().or(() -> rarelyTagged(state));
         if (tagged.isPresent()) {
             tagged.get().forEach(model -> named.accept(model.value()));
         } else if (!selection.filledFrom(state, from -> Index.models(state, from), created,
@@ -66,6 +75,15 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
                 state.sketches(WHOLE, "", hint).forEach(each);
             }
         }
+    }
+
+    /** The models that may meet the first condition on a tag, unless so many do that a page fills sooner without. */
+    private Optional<List<ModelName>> rarelyTagged(RegistryState state) {
+        return tags.stream().findFirst().map(tag -> {
+            Predicate<ValueSketch> fits = ValueSketch.mayMeet(List.of(tag));
+            return state.sketches(TAGS, "", Hint.words(tag.name())).filter(sketch -> fits.test(sketch.tag()))
+                    .map(TagSketch::model).limit(MANY).toList();
+        }).filter(models -> models.size() < MANY);
     }
 
     /** For models with these words, also in a title, which is in another row. */

@@ -130,7 +130,9 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
 
     /** Then one scan is quicker than one for each model. With an index, an order by time is scanned only if few match. */
     private boolean needsAllModels(RegistryState state) {
-        return (madeOf.equals(MadeOf.ANYTHING) && state.keeps(SketchCandidates.sketching(this))) || (created
+        boolean anyFits = order.by() == Order.By.NAME && name.isEmpty() && tags.isEmpty() && metrics.isEmpty()
+                && parameters.isEmpty() && created.equals(Period.ALWAYS);
+        return (!anyFits && madeOf.equals(MadeOf.ANYTHING) && state.keeps(SketchCandidates.sketching(this))) || (created
                 .equals(Period.ALWAYS)
                 && (order.by() == Order.By.METRIC || (order.by() == Order.By.CREATED && Index.complete(state))));
     }

@@ -226,7 +226,7 @@ public final class ConsoleResource implements Resource {
     }
 
     private boolean isChange(EntryRecord entry) {
-        return !(codec.events(entry.bytes()).getFirst() instanceof Event.OfNode);
+        return !(LogEntry.of(entry).events().getFirst() instanceof Event.OfNode);
     }
 
     /** One row, as of the newest entry, in place of a story: the way to an abort does not depend on a cold store. */
@@ -240,7 +240,7 @@ public final class ConsoleResource implements Resource {
     }
 
     private StoryLine line(EntryRecord entry) {
-        return StoryLine.of(new LogEntry(entry.index(), codec.read(entry.bytes())), entry.fields(subjects),
+        return StoryLine.of(LogEntry.of(entry), entry.fields(subjects),
                 subjects);
     }
 

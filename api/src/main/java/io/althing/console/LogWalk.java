@@ -3,7 +3,6 @@ package io.althing.console;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.codec.RecordJson;
 import io.althing.history.Happened;
 import io.althing.history.LogEntry;
 import io.althing.registry.Event;
@@ -19,8 +18,6 @@ import java.util.stream.Stream;
 
 /** Walks back through the audit log, and reads only the entries that are asked for. Any thread; blocks. */
 record LogWalk(AuditSearch search) {
-    private static final AuditEntryCodec CODEC = new AuditEntryCodec(new RecordJson());
-
     /** An event, and the entry that has it. */
     record Found<E extends Event>(E event, LogEntry entry) {
         Happened happened() {
@@ -40,7 +37,7 @@ record LogWalk(AuditSearch search) {
         return Stream.iterate(Optional.of(from.apply(start)), Optional::isPresent,
                 page -> page.flatMap(AuditSearch.Page::next).map(next -> from.apply(Optional.of(next))))
                 .flatMap(page -> page.orElseThrow().entries().stream())
-                .map(entry -> new LogEntry(entry.index(), CODEC.read(entry.bytes())))
+                .map(LogEntry::of)
                 .flatMap(entry -> entry.events(type).map(event -> new Found<>(event, entry)));
     }
 

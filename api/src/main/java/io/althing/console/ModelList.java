@@ -105,6 +105,9 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
 
         @Override
         public <T, S> Stream<S> sketches(Sketching<T, S> sketching, String prefix, Hint given) {
+            if (!sketching.table().equals(Table.MODELS)) {
+                return whole.sketches(sketching, prefix, given);
+            }
             return among.isPresent()
                     ? RegistryState.super.sketches(sketching, prefix, given)
                     : whole.sketches(sketching, prefix, hint).filter(this::shows);

@@ -68,10 +68,13 @@ final class PastRollouts {
 
     /** The model's rollout that ended last, if this one is only a request: it waits for approval, or was taken back before any step. */
     Optional<Rollout> before(RegistryState state, Rollout rollout) {
-        return began(state, rollout)
+        Known last = known.get(rollout.model());
+        boolean none = last != null && last.recent().isEmpty()
+                && last.latest().equals(state.get(Table.LATEST_ROLLOUTS, rollout.model().value()));
+        return none || began(state, rollout)
                 ? Optional.empty()
                 : current(state, known(state, rollout.model()).recent().stream()).filter(former -> began(state, former))
-                        .findFirst().filter(last -> last.ended(state));
+                        .findFirst().filter(former -> former.ended(state));
     }
 
     private static boolean began(RegistryState state, Rollout rollout) {

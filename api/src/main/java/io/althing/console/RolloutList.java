@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,6 +46,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     private static final int PAGE = 50;
     private static final int SCAN = 500;
     private static final String REQUESTED = AuditEntryCodec.eventType(Event.RolloutRequested.class);
+    private static final Function<EntryRecord, List<String>> REQUESTS = entry -> requested(entry).toList();
 
     public RolloutList {
         regions = List.copyOf(regions);
@@ -137,7 +139,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private List<Line> wanted(RegistryState state, EntryRecord entry) {
-        return requested(entry).flatMap(id -> state.get(Table.ROLLOUTS, id).stream())
+        return entry.derived(REQUESTS).stream().flatMap(id -> state.get(Table.ROLLOUTS, id).stream())
                 .filter(rollout -> fits(state, rollout))
                 .map(rollout -> new Line(rollout, rollout.model().title(state), quarantine(state, rollout)))
                 .toList();

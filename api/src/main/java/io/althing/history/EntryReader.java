@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Finds all entries about something by the index of the audit log. Any thread; blocks while it reads. */
-record EntryReader(AuditSearch search, AuditEntryCodec codec) {
+record EntryReader(AuditSearch search) {
     private static final int AT_ONCE = 1000;
     private static final int FEW = 8;
 
@@ -65,6 +65,11 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
         return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.of(entry.auditIndex() + 1), 1);
     }
 
+    /** Like {@link #after}, for one who may read far. */
+    Stream<LogEntry> farAfter(LogEntry entry, EntryFilter filter, Class<? extends Event> type) {
+        return walk(with(filter, type), AuditSearch.Order.OLDEST_FIRST, Optional.of(entry.auditIndex() + 1), FEW);
+    }
+
     /** The entries with such an event from this place back, newest first; only those that are asked for are read. */
     Stream<LogEntry> upTo(long auditIndex, EntryFilter filter, Class<? extends Event> type) {
         return walk(with(filter, type), AuditSearch.Order.NEWEST_FIRST, Optional.of(auditIndex), 1);
@@ -76,7 +81,7 @@ record EntryReader(AuditSearch search, AuditEntryCodec codec) {
         return Stream.iterate(Optional.of(from.apply(start)), Optional::isPresent,
                 page -> page.flatMap(AuditSearch.Page::next).map(next -> from.apply(Optional.of(next))))
                 .flatMap(page -> page.orElseThrow().entries().stream())
-                .map(entry -> new LogEntry(entry.index(), codec.read(entry.bytes())));
+                .map(LogEntry::of);
     }
 
     private static EntryFilter with(EntryFilter filter, Class<? extends Event> type) {

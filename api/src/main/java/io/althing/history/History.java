@@ -2,8 +2,6 @@ package io.althing.history;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
-import io.althing.codec.AuditEntryCodec;
-import io.althing.codec.RecordJson;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.Genesis;
@@ -50,7 +48,7 @@ public final class History {
     /** @param search finds entries of the same replica as the store's */
     public History(RegistryStore store, AuditSearch search, InstantSource clock) {
         this.store = store;
-        this.log = new EntryReader(search, new AuditEntryCodec(new RecordJson()));
+        this.log = new EntryReader(search);
         this.clock = clock;
     }
 

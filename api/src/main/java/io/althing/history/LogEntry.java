@@ -1,15 +1,26 @@
 package io.althing.history;
 
+import io.althing.audit.entry.EntryRecord;
 import io.althing.codec.AuditEntryCodec;
+import io.althing.codec.RecordJson;
 import io.althing.registry.Actor;
 import io.althing.registry.Event;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** An entry of the audit log and its place there. */
 public record LogEntry(long auditIndex, AuditEntryCodec.Entry entry) {
+    private static final AuditEntryCodec CODEC = new AuditEntryCodec(new RecordJson());
+    private static final Function<EntryRecord, LogEntry> DECODED = found -> new LogEntry(found.index(),
+            CODEC.read(found.bytes()));
+
+    public static LogEntry of(EntryRecord found) {
+        return found.derived(DECODED);
+    }
+
     /** When it took effect. */
     public Instant time() {
         return entry.at().time();

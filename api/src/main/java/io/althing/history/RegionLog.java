@@ -48,7 +48,7 @@ record RegionLog(EntryReader log, ModelName model, Region region) {
         EntryFilter always = between(Optional.empty(), Optional.empty());
         Optional<LogEntry> start = Optional.of(request);
         while (start.isPresent()) {
-            Optional<LogEntry> end = reports(log.after(start.get(), always, Event.ActualReported.class))
+            Optional<LogEntry> end = reports(log.farAfter(start.get(), always, Event.ActualReported.class))
                     .filter(entry -> isRidOf(rollout.version(), entry)).findFirst();
             log.from(request.auditIndex(),
                     between(start.map(LogEntry::time), end.map(last -> last.time().plusMillis(1))),

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
-import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
-import io.althing.codec.RecordJson;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.NodeId;
@@ -230,7 +228,7 @@ class LongHistoryTest {
         long five = entriesRead(() -> history.periods(Town.DIGITS, periods -> periods.size() >= 5));
         assertThat(five).isLessThan(store.audit().size() / 4);
 
-        List<LogEntry> log = new EntryReader(index, new AuditEntryCodec(new RecordJson())).all(EntryFilter.ALL);
+        List<LogEntry> log = new EntryReader(index).all(EntryFilter.ALL);
         Map<RolloutId, Rollout> rows = store.read(new Consistency.Local(), state -> state.all(Table.ROLLOUTS, ""))
                 .join().value().stream().collect(Collectors.toMap(Rollout::id, rollout -> rollout));
         for (long fifth = 1; fifth <= 5; fifth++) {

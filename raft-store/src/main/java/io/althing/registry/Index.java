@@ -172,8 +172,8 @@ public final class Index {
     /** The rollouts under a model's name, in key order. It may miss one of the log entry that is being decided. */
     public static Stream<Rollout> rollouts(RegistryState state, ModelName model) {
         return ORIGINS.complete(state)
-                ? TableScan.of(state, Table.INDEX, rolloutOf(model))
-                        .flatMap(entry -> state.get(Table.ROLLOUTS, entry.key()).stream())
+                ? TableScan.keys(state, Table.INDEX, rolloutOf(model), Optional.empty())
+                        .flatMap(key -> state.get(Table.ROLLOUTS, key.substring(rolloutOf(model).length())).stream())
                 : TableScan.of(state, Table.ROLLOUTS, "").filter(rollout -> rollout.model().equals(model));
     }
 

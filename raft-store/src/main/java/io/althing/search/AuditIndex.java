@@ -1,10 +1,12 @@
 package io.althing.search;
 
 import io.althing.audit.Tile;
+import io.althing.audit.entry.EntryRecord;
 import io.althing.audit.entry.RolloutSubjects;
 import io.althing.store.AuditReader;
 import io.althing.store.KeyValue;
 import io.althing.store.KeyValueFault;
+import io.althing.store.RecentValues;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
@@ -36,6 +38,7 @@ public final class AuditIndex implements AuditSearch, AutoCloseable {
     private final IndexBuilder builder;
     private final LongSupplier work;
     private final Thread thread;
+    private final RecentValues<Long, EntryRecord> recent = new RecentValues<>();
     private volatile boolean closed;
     private volatile boolean broken;
 
@@ -94,7 +97,7 @@ public final class AuditIndex implements AuditSearch, AutoCloseable {
     }
 
     private Page search(Query query, long bundles) {
-        return new IndexedSearch(audit, rows, new PageDraft(query, subjects), bundles).run();
+        return new IndexedSearch(audit, rows, new PageDraft(query, subjects, recent), bundles).run();
     }
 
     /** How many times as long as it worked the index rests while so many bundles wait. */

@@ -1,7 +1,6 @@
 package io.althing.search;
 
 import io.althing.audit.Tile;
-import io.althing.audit.entry.EntryRecord;
 import io.althing.store.AuditReader;
 import java.time.Instant;
 import java.util.BitSet;
@@ -23,7 +22,6 @@ final class IndexedSearch {
     private final IndexRows rows;
     private final AuditSearch.Query query;
     private final int[] terms;
-    private final Literals literals;
     private final long size;
     private final long indexed;
     private final Walk walk;
@@ -38,7 +36,6 @@ final class IndexedSearch {
         this.page = page;
         this.query = page.query();
         this.terms = Term.of(query.filter());
-        this.literals = Literals.of(query.filter());
         this.size = audit.size();
         this.indexed = indexed;
         this.walk = Walk.of(query.order());
@@ -138,8 +135,8 @@ final class IndexedSearch {
             List<byte[]> run = audit.entries(first + from, Math.abs(end - place) + 1);
             for (int i = place; i != walk.after(end); i = walk.after(i)) {
                 entriesLeft--;
-                if (i - from < run.size() && literals.in(run.get(i - from))) {
-                    page.offer(EntryRecord.of(first + i, run.get(i - from)));
+                if (i - from < run.size()) {
+                    page.offer(first + i, run.get(i - from));
                 }
                 if (page.full()) {
                     return walk.after(first + i);

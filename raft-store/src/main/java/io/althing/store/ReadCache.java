@@ -5,32 +5,25 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
 import io.althing.registry.Sketching;
 import io.althing.registry.Table;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers repeated reads without the store while their table is unchanged. A snapshot from before a table's last change neither uses nor fills
  * it. Any thread; the least recently used go first.
  */
 final class ReadCache {
-    /** Encoded; what is decoded takes several times as much. */
-    private static final int MOST_BYTES = 4 << 20;
-    private static final int LONGEST = MOST_BYTES / 16;
     /** Counted for each result, also for an empty one. */
     private static final int OVERHEAD = 128;
 
     private final DecodedRows rows;
     private final Map<String, Long> changedAt = new ConcurrentHashMap<>();
-    private final LinkedHashMap<Query, Result> results = new LinkedHashMap<>(1024, 0.75f, true);
-    private final Repeats repeats = new Repeats();
+    private final RecentValues<Query, Result> results = new RecentValues<>();
     private final SketchCache sketches = new SketchCache(Runtime.getRuntime().maxMemory() / 8);
-    private long bytes;
 
     private enum Kind {
         ROW, ROWS, KEYS
@@ -38,7 +31,7 @@ final class ReadCache {
 
     private record Query(Kind kind, String table, String key, Optional<String> after, int limit) {}
 
-    private record Result(long changedAt, Object value, long bytes) {}
+    private record Result(long changedAt, Object value) {}
 
     ReadCache(DecodedRows rows) {
         this.rows = rows;
@@ -92,7 +85,7 @@ final class ReadCache {
     @SuppressWarnings("unchecked")
     private <R> R read(Query query, KeyValueView view, long index, Function<RegistryState, R> load) {
         long changed = changedAt.getOrDefault(query.table(), 0L);
-        Result known = changed <= index ? known(query) : null;
+        Result known = changed <= index ? results.get(query) : null;
         if (known != null && known.changedAt() == changed) {
             return (R) known.value();
         }
@@ -100,21 +93,9 @@ final class ReadCache {
         R value = load.apply(stored);
         long size = OVERHEAD + query.key().length() + query.after().orElse("").length() + stored.bytesRead();
         boolean scan = query.kind() == Kind.ROWS && StoredState.scans(query.limit());
-        if (changed <= index && size <= LONGEST && !scan && repeats.again(query)) {
-            remember(query, new Result(changed, value, size));
+        if (changed <= index && !scan) {
+            results.offer(query, size, () -> new Result(changed, value));
         }
         return value;
-    }
-
-    private synchronized @Nullable Result known(Query query) {
-        return results.get(query);
-    }
-
-    private synchronized void remember(Query query, Result result) {
-        Result before = results.put(query, result);
-        bytes += result.bytes() - (before == null ? 0 : before.bytes());
-        while (bytes > MOST_BYTES) {
-            bytes -= results.pollFirstEntry().getValue().bytes();
-        }
     }
 }

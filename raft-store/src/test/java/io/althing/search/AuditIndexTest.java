@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -245,6 +246,24 @@ class AuditIndexTest {
         @Override
         public Optional<String> rolloutOf(String rollbackVote) {
             return rollbackVote.equals("rollback vote-1") ? Optional.of("rollout-of-it") : Optional.empty();
+        }
+    }
+
+    @Test
+    void an_entry_that_is_found_repeatedly_says_the_same_and_is_no_longer_decoded() {
+        var decoded = new AtomicInteger();
+        Function<EntryRecord, Integer> decoding = entry -> decoded.incrementAndGet();
+        EntryFilter filter = with(EntryField.VERSION, "v7");
+        EntryRecord plain = RECORDS.stream().filter(filter).findFirst().orElseThrow();
+
+        for (int i = 0; i < 10; i++) {
+            EntryRecord found = INDEX.find(new Query(filter, Order.OLDEST_FIRST, Optional.empty(), 1)).entries()
+                    .getFirst();
+
+            assertThat(List.of(found, found.value(), found.time(), found.text("actor.id")))
+                    .isEqualTo(List.of(plain, plain.value(), plain.time(), plain.text("actor.id")));
+            assertThat(with(EntryField.VERSION, "v8").test(found)).isFalse();
+            assertThat(found.derived(decoding)).isLessThan(5);
         }
     }
 }

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -51,7 +50,7 @@ public record EntryFilter(Optional<Instant> from, Optional<Instant> until,
 
     /** Whether the entry passes, given what rollouts are about. */
     public boolean test(EntryRecord entry, RolloutSubjects subjects) {
-        return inPeriod(entry) && hasFields(entry, subjects);
+        return inPeriod(entry) && (fields.isEmpty() || entry.has(fields, subjects));
     }
 
     /** This filter for one walk over a whole log from its first entry on: what a rollout is about is learned on the way. */
@@ -65,15 +64,6 @@ public record EntryFilter(Optional<Instant> from, Optional<Instant> until,
             learned.learn(entry);
             return test(entry, learned);
         };
-    }
-
-    private boolean hasFields(EntryRecord entry, RolloutSubjects subjects) {
-        if (fields.isEmpty()) {
-            return true;
-        }
-        Map<EntryField, Set<String>> has = entry.fields(subjects);
-        return fields.entrySet().stream()
-                .allMatch(wanted -> has.getOrDefault(wanted.getKey(), Set.of()).contains(wanted.getValue()));
     }
 
     private boolean inPeriod(EntryRecord entry) {
