@@ -66,7 +66,7 @@ class Api:
             return self._in_turn(lambda api, _: self._ask("POST", api + path, headers, data, _DEADLINE_SECONDS), key)
         except (NotFound, NotNow) as error:
             if chosen:
-                error.args = (f"{error}. The key {key!r} may repeat this answer for a day; try again with another",)
+                error.args = (f"{error}. The key {key!r} may repeat this answer; try again with another",)
             raise
 
     def upload(self, file: File) -> None:
@@ -94,7 +94,7 @@ class Api:
             first = not causes
             worth_repeating = False
             self._cluster.follow()
-            for region, api in sorted(self._cluster.apis.items(), key=lambda each: each[0] != self.region):
+            for region, api in sorted(self._cluster.apis, key=lambda each: each[0] != self.region):
                 place = f"{region} at {api}"
                 if time.monotonic() < not_before.get(place, 0):
                     worth_repeating = True

@@ -38,7 +38,7 @@ class Client:
     or the operator's token in tokens.json. A call tries the regions for `patience` seconds.
 
     Each change takes a `key`. A token holder's changes with the same key take effect once, and get the same answer
-    for a day, also a refusal. Without one, each call has its own.
+    for a day or much longer, also a refusal: never use a key for a later change. Without one, each call has its own.
     """
 
     def __init__(

@@ -76,5 +76,5 @@ def refusal(problem: Mapping[str, Any]) -> Refused:
     kinds = {"already-exists": AlreadyExists, "not-found": NotFound, "not-now": NotNow}
     name = "not-found" if problem.get("rule") == "unknown-name" else problem["type"].rpartition("/")[2]
     kind = NotPermitted if problem["status"] in (401, 403) else kinds.get(name, Refused)
-    remedy = ". Give a valid token as Client(token=...) or in ALTHING_TOKEN" if problem["status"] == 401 else ""
+    remedy = ". Make a new Client with a valid token, as Client(token=...) or in ALTHING_TOKEN" if problem["status"] == 401 else ""
     return kind(f"{problem['detail']}{remedy}", problem)

@@ -133,6 +133,13 @@ class ClientTest(unittest.TestCase):
         (self.folder / "endpoints.json").write_text(json.dumps({"regions": regions, "authorities": str(authorities)}))
         return althing.Client(self.folder, token=TOKENS["operator"], patience=patience)
 
+    def test_each_node_of_a_region_is_asked(self):
+        client = self.client_of(US["api"], self.nobody())
+        file = self.folder / "endpoints.json"
+        file.write_text(file.read_text().replace('"r1"', '"r0"'))
+        client.create_model(self.model)
+        self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
+
     def test_a_token_file_may_be_empty_while_it_is_replaced(self):
         self.client_of(US["api"])
         (self.folder / "tokens.json").write_text(json.dumps(TOKENS))

@@ -17,6 +17,9 @@ public record Phrase(String words, Optional<Instant> time) {
 
     /** The pieces, in their order. */
     public static List<Phrase> of(String sentence) {
+        if (sentence.indexOf('Z') < 0) {
+            return List.of(new Phrase(sentence, Optional.empty()));
+        }
         return Stream.of(TIME.splitWithDelimiters(sentence, 0)).map(piece -> new Phrase(piece, time(piece))).toList();
     }
 

@@ -46,7 +46,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     private static final int PAGE = 50;
     private static final int SCAN = 500;
     private static final String REQUESTED = AuditEntryCodec.eventType(Event.RolloutRequested.class);
-    private static final Function<EntryRecord, List<String>> REQUESTS = entry -> requested(entry).toList();
+    private static final Function<EntryRecord, List<String>> REQUESTS = RolloutList::requested;
 
     public RolloutList {
         regions = List.copyOf(regions);
@@ -146,12 +146,12 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     /** The search has parsed the entry already, and to read it as a record would cost as much again. */
-    private static Stream<String> requested(EntryRecord entry) {
+    private static List<String> requested(EntryRecord entry) {
         return entry.value().stream().flatMap(json -> field(json, "events"))
                 .flatMap(events -> events instanceof Json.JArray all ? all.items().stream() : Stream.empty())
                 .filter(event -> field(event, "type").anyMatch(Json.string(REQUESTED)::equals))
                 .flatMap(event -> field(event, "rollout"))
-                .flatMap(id -> id instanceof Json.JString text ? Stream.of(text.value()) : Stream.empty());
+                .flatMap(id -> id instanceof Json.JString text ? Stream.of(text.value()) : Stream.empty()).toList();
     }
 
     private static Stream<Json> field(Json json, String name) {

@@ -14,8 +14,11 @@ import java.util.stream.Stream;
 /** An entry of the audit log and its place there. */
 public record LogEntry(long auditIndex, AuditEntryCodec.Entry entry) {
     private static final AuditEntryCodec CODEC = new AuditEntryCodec(new RecordJson());
-    private static final Function<EntryRecord, LogEntry> DECODED = found -> new LogEntry(found.index(),
-            CODEC.read(found.bytes()));
+    private static final Function<EntryRecord, LogEntry> DECODED = LogEntry::decoded;
+
+    private static LogEntry decoded(EntryRecord found) {
+        return new LogEntry(found.index(), CODEC.read(found.bytes()));
+    }
 
     public static LogEntry of(EntryRecord found) {
         return found.derived(DECODED);

@@ -56,7 +56,7 @@ final class UnfreezeCommand implements Callable<Integer> {
         List<String> segments = names.isEmpty() ? List.of() : released(client, id.get(), names);
         List<String> rollouts = names.isEmpty()
                 ? List.of()
-                : underWay(client, Stream.concat(names.stream(), segments.stream()).toList());
+                : underWay(client, id.get(), Stream.concat(names.stream(), segments.stream()).toList());
         ObjectNode body = JsonNodes.object().put("reason", reason);
         names.forEach(body.withArray("models")::add);
         JsonNode left = client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
@@ -74,11 +74,16 @@ final class UnfreezeCommand implements Callable<Integer> {
     }
 
     /** Whoever makes way for a fix may not know of the rollout that has waited. */
-    private static List<String> underWay(ApiClient client, List<String> models) {
+    private static List<String> underWay(ApiClient client, String id, List<String> models) {
         var own = new Actor.Limits(models, List.of());
         try {
+            List<JsonNode> regions = remaining(client).path("items").valueStream()
+                    .filter(each -> Views.text(each, "id").equals(id))
+                    .flatMap(each -> each.path("regions").valueStream()).toList();
             return Listing.all(client, "/v1/rollouts?consistency=linearizable&active=true").path("items").valueStream()
-                    .filter(rollout -> List.of("running", "paused", "monitoring").contains(Views.text(rollout, "state"))
+                    .filter(rollout -> List.of("awaiting-approval", "running", "paused", "monitoring")
+                            .contains(Views.text(rollout, "state"))
+                            && (regions.isEmpty() || rollout.path("scope").valueStream().anyMatch(regions::contains))
                             && own.include(new ModelName(Views.text(rollout, "model"))))
                     .map(rollout -> "this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
                             + Views.text(rollout, "version")

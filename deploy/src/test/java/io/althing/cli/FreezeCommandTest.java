@@ -151,14 +151,18 @@ class FreezeCommandTest {
 
     @Test
     void the_rollout_that_goes_on_when_a_model_is_released_is_named() {
-        String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"version\": \"v2\", \"state\": \"running\"}";
-        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
+        String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"version\": \"v2\", \"state\": \"running\", \"scope\": [\"eu\"]}";
+        region.answer("GET /v1/freezes?consistency=linearizable", 200,
+                list(FREEZE))
                 .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200,
-                        list(rollout, rollout.replace("iris", "churn")))
+                        list(rollout, rollout.replace("iris", "churn"),
+                                rollout.replace("v2", "v3").replace("running", "awaiting-approval"),
+                                rollout.replace("v2", "v4").replace("eu", "ap")))
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list(FREEZE));
 
         assertThat(run("unfreeze", "--models=iris", "-o", "json")).isZero();
-        assertThat(told.toString()).contains("iris v2", "althing rollout abort R1").doesNotContain("churn");
+        assertThat(told.toString()).contains("iris v2", "iris v3", "althing rollout abort R1").doesNotContain("churn",
+                "v4");
     }
 
     @Test
