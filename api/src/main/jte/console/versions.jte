@@ -33,7 +33,7 @@
 @for(var rollout : column.rollouts())<div class="attempt"><a href="/console/rollouts/${rollout.id().value()}">${Words.of(rollout.state())}</a>
 <div class="note">${rollout.why()}</div><div class="note">requested by ${rollout.requestedBy()}, @template.console.time(at = rollout.requestedAt())</div></div>@endfor
 @if(column.rollouts().size() == VersionsPage.ROLLOUTS)<a href="/console/rollouts?model=${model}&amp;version=${column.name()}">Search all</a>@endif
-@for(var name : column.formerly())<div class="links"><a href="/console/rollouts?q=${name.model().value()}&amp;version=${name.version().value()}">Search as ${name.model().value()} ${name.version().value()}</a></div>@endfor</td>@endfor</tr></tbody>
+@for(var name : column.formerly())<div class="links"><a href="/console/rollouts?model=${name.model().value()}&amp;version=${name.version().value()}&amp;former=true">Search as ${name.model().value()} ${name.version().value()}</a></div>@endfor</td>@endfor</tr></tbody>
 @template.console.relatives(title = "Made of", columns = columns.stream().map(column -> column.madeOf()).toList(), none = "No lineage was registered.", compared = true)
 @template.console.relatives(title = "Made from it", columns = columns.stream().map(column -> column.madeFrom()).toList(), none = columns.stream().allMatch(column -> column.formerly().isEmpty()) ? "No other version." : "None under the present name.", compared = false)
 @for(var group : page.groups())

@@ -25,6 +25,7 @@ import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,7 +43,8 @@ import java.util.stream.Stream;
  */
 public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Line> rollouts,
         Optional<String> next, String fault, String unread) {
-    static final List<String> FIELDS = List.of("q", "model", "version", "region", "state", "owner", "since", "until");
+    static final List<String> FIELDS = List.of("q", "model", "version", "region", "state", "owner", "since", "until",
+            "former");
     private static final int PAGE = 50;
     private static final int SCAN = 500;
     private static final String REQUESTED = AuditEntryCodec.eventType(Event.RolloutRequested.class);
@@ -160,8 +162,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     private boolean fits(RegistryState state, Rollout rollout) {
         return search.finds("q", rollout.model().value(), rollout.model().title(state).orElse(""),
-                rollout.version().value(), rollout.id().value(),
-                rollout.requestedBy(), String.join(" ", rollout.requesters()), rollout.reason(), rollout.why(),
+                rollout.version().value(), inId(rollout), rollout.requestedBy(), String.join(" ", rollout.requesters()),
+                rollout.reason(), rollout.why(),
                 causes(state, rollout), search.get("q").flatMap(text -> quarantine(state, rollout)).orElse(""))
                 && search.get("version").stream().allMatch(rollout.version().value()::equals)
                 && search.get("region").stream()
@@ -170,6 +172,13 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                         .anyMatch(each -> Words.of(each).equals(words) && (each.states.contains(rollout.state())
                                 || (each == Standing.ROLLED_BACK && quarantine(state, rollout).isPresent()))))
                 && fitsModel(state, rollout);
+    }
+
+    /** The words of the search that are parts of the id. A short one, such as v2, is in many ids by chance. */
+    private String inId(Rollout rollout) {
+        return Stream.of(search.words("q")).map(word -> word.toUpperCase(Locale.ROOT))
+                .filter(word -> word.length() > 3 && rollout.id().value().contains(word))
+                .collect(Collectors.joining(" "));
     }
 
     private static Optional<String> quarantine(RegistryState state, Rollout rollout) {
@@ -195,7 +204,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private boolean fitsModel(RegistryState state, Rollout rollout) {
-        if (search.get("model").isEmpty() && search.get("owner").isEmpty()) {
+        if ((search.get("model").isEmpty() || search.text("former").equals("true")) && search.get("owner").isEmpty()) {
             return true;
         }
         return state.get(Table.MODELS, rollout.model().value())

@@ -130,13 +130,16 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
             return true;
         }
         String all = Hint.folded(String.join("\n", texts));
-        for (String word : Hint.folded(text(field)).replace('\t', ' ').replace('\u3000', ' ')
-                .replace('\u00a0', ' ').split(" ", -1)) {
+        for (String word : words(field)) {
             if (!all.contains(word)) {
                 return false;
             }
         }
         return true;
+    }
+
+    String[] words(String field) {
+        return Hint.folded(text(field)).replace('\t', ' ').replace('\u3000', ' ').replace('\u00a0', ' ').split(" ", -1);
     }
 
     /** The address of the same search from another beginning. */

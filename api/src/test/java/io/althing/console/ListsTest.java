@@ -183,8 +183,8 @@ class ListsTest {
             assertThat(page("/console/" + address)).doesNotContain(FIRST, "What served where", "Success in the last");
         }
         assertThat(page("/console/models/figures/versions/v1")).contains("as digits v1",
-                "/console/rollouts?q=digits&amp;version=v1");
-        assertThat(listed("/console/rollouts?q=digits&version=v1")).containsExactly(FIRST);
+                "/console/rollouts?model=digits&amp;version=v1&amp;former=true");
+        assertThat(listed("/console/rollouts?model=digits&version=v1&former=true")).containsExactly(FIRST);
     }
 
     @Test
@@ -194,6 +194,8 @@ class ListsTest {
         assertThat(listed("/console/rollouts")).isEqualTo(Stream.concat(nightly.stream(), Stream.of(FIRST)).toList());
         assertThat(listed("/console/rollouts?q=nightly")).isEqualTo(nightly);
         assertThat(page("/console/rollouts?q=v1+START")).contains(FIRST);
+        assertThat(listed("/console/rollouts?q=" + FIRST)).containsExactly(FIRST);
+        assertThat(listed("/console/rollouts?q=" + FIRST.substring(0, 3))).isEmpty();
     }
 
     @Test

@@ -74,6 +74,11 @@ class RollbackDialogTest {
         browser.type("#ask-words", "wrong answers");
     }
 
+    private static void confirm() throws Exception {
+        browser.value(CONFIRM);
+        browser.await(ANSWERED);
+    }
+
     /** Changes get the value of this expression, and their keys are noted. */
     private static void changesGet(String answer) throws Exception {
         browser.value("""
@@ -93,6 +98,9 @@ class RollbackDialogTest {
     @Test
     void a_version_that_arrives_behind_the_dialog_is_taken_back_only_at_a_second_press() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        changesGet("keys.length === 1 ? Promise.reject() : plain(to, how)");
+        browser.value(CONFIRM);
+        browser.await("ask.innerText.includes('may have taken effect')");
         Moves.register(region, Town.V3);
         Moves.rollOut(region, Town.V3, "[\"ap-south\"]", Town.AP, 0);
         browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000);" + CONFIRM);
@@ -118,8 +126,7 @@ class RollbackDialogTest {
         v2FollowsV1AndV3FollowsV2();
         v3IsRolledBack();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
-        browser.value(CONFIRM);
-        browser.await(ANSWERED);
+        confirm();
         assertThat(browser.value("ask.innerText").asText())
                 .contains("v3 is already rolled back", "v2 is taken back").doesNotContain("althing rollback");
         assertThat(browser.value("ask.querySelector('form').checkValidity()").asBoolean()).isFalse();
@@ -135,8 +142,7 @@ class RollbackDialogTest {
         v2FollowsV1AndV3FollowsV2();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         v3IsRolledBack();
-        browser.value(CONFIRM);
-        browser.await(ANSWERED);
+        confirm();
         assertThat(browser.value("ask.innerText").asText()).doesNotContain("v2 is taken back")
                 .contains("v3 is already rolled back", "press \"Roll back\" beside");
     }
@@ -229,8 +235,7 @@ class RollbackDialogTest {
                         window.fetch = async (to, how) => to !== location.href ? real(to, how)
                             : new Response((await (await real(to, how)).text()).replace('digits v1 to everybody', 'no version of digits any more'));
                         0""");
-        browser.value(CONFIRM);
-        browser.await(ANSWERED);
+        confirm();
 
         assertThat(browser.value("document.querySelector('#ask-what').textContent").asText())
                 .contains("eu-west will serve no version");
@@ -343,8 +348,7 @@ class RollbackDialogTest {
     void a_region_without_a_quorum_sends_the_person_to_another_one() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         changesGet("Response.json({detail: 'no leader is known'}, {status: 503})");
-        browser.value(CONFIRM);
-        browser.await(ANSWERED);
+        confirm();
         assertThat(browser.text()).contains("no leader is known", "console of another region")
                 .doesNotContain("may still take effect");
     }
@@ -353,8 +357,7 @@ class RollbackDialogTest {
     @Tag("long")
     void a_stop_names_the_regions_that_have_not_confirmed_it() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Stop serving");
-        browser.value(CONFIRM);
-        browser.await(ANSWERED);
+        confirm();
         assertThat(browser.value(FAULT).asText()).contains("Not confirmed yet by ap-south, eu-west",
                 "still get digits");
     }
@@ -369,8 +372,7 @@ class RollbackDialogTest {
                 window.fetch = async (to, how) => to.endsWith('/serving')
                   ? Response.json({items: [{region: 'ap-south', confirmed: !to.includes('.pro')}]}) : next(to, how);
                 0""");
-        browser.value(CONFIRM);
-        browser.await(ANSWERED);
+        confirm();
         assertThat(browser.text()).contains("segments followed: digits.pro",
                 "Not confirmed yet by ap-south for digits.pro");
     }
@@ -392,8 +394,7 @@ class RollbackDialogTest {
     void a_rollout_asks_again_if_the_model_was_stopped_behind_its_dialog() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Roll out");
         region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"harm\"}");
-        browser.value(CONFIRM);
-        browser.await(ANSWERED);
+        confirm();
         assertThat(browser.text()).contains("By now digits is not served in ap-south, eu-west");
     }
 }
