@@ -33,7 +33,7 @@
 ${content}
 </main>
 @if(layout.whole())
-<dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p class="note" id="ask-subject"></p><p id="ask-old" class="doubtful" role="alert" hidden></p><p id="ask-what"></p>
+<dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p class="note" id="ask-subject"></p><p id="ask-old" class="doubtful" role="alert" hidden></p><p id="ask-what"></p><div id="ask-versions" class="edits"></div>
 <fieldset id="ask-regions" hidden><legend>Regions</legend></fieldset>
 <label for="ask-words">Why</label><input id="ask-words" autocomplete="off" maxlength="1000">
 <p id="ask-fault" class="bad" role="alert"></p>

@@ -189,11 +189,20 @@ function ask(button) {
   words.hidden = words.labels[0].hidden = !button.dataset.field;
   words.required = 'required' in button.dataset;
   offerRegions(button.dataset);
+  offerVersions(button.dataset);
   shownEnds = button.dataset.ends?.trim() ?? '';
   dialog.querySelector('#ask-subject').textContent = [...content.querySelectorAll('h1 a')].map(link => link.textContent).join(' ') || ((button.dataset.version ?? button.dataset.post).match(/^\/v1\/models\/([^/]+)/)?.[1] ?? '');
   warnInDialog();
   dialog.showModal();
   words.focus();
+}
+
+const servedButtons = () => [...content.querySelectorAll('td .stop[data-post$="/rollback"]')];
+
+// Where the node would not choose a version, each served one is a click away.
+function offerVersions({what}) {
+  dialog.querySelector('#ask-versions').replaceChildren(...(what?.includes('To name a version, press "Roll back"') ? servedButtons() : [])
+    .map(button => Object.assign(button.cloneNode(), {textContent: `Roll back ${JSON.parse(button.dataset.body).version}`})));
 }
 
 function offerRegions({regions, unserved}) {
@@ -380,7 +389,7 @@ async function send() {
 
 // The node takes back no second version unless it is named. Asking anew empties the reason, so pressing twice does not name it either.
 function offerServed(refusal) {
-  const buttons = content.querySelectorAll('td .stop[data-post$="/rollback"]');
+  const buttons = servedButtons();
   const only = buttons.length === 1 && JSON.parse(buttons[0].dataset.body).version;
   const offered = only && !refusal.includes(` ${only} is already`);
   if (offered) ask(buttons[0]);

@@ -74,9 +74,9 @@ class RollbackDialogTest {
         browser.type("#ask-words", "wrong answers");
     }
 
-    private static void confirm() throws Exception {
+    private static void confirmUntil(String condition) throws Exception {
         browser.value(CONFIRM);
-        browser.await(ANSWERED);
+        browser.await(condition);
     }
 
     /** Changes get the value of this expression, and their keys are noted. */
@@ -99,14 +99,12 @@ class RollbackDialogTest {
     void a_version_that_arrives_behind_the_dialog_is_taken_back_only_at_a_second_press() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         changesGet("keys.length === 1 ? Promise.reject() : plain(to, how)");
-        browser.value(CONFIRM);
-        browser.await("ask.innerText.includes('may have taken effect')");
+        confirmUntil("ask.innerText.includes('may have taken effect')");
         Moves.register(region, Town.V3);
         Moves.rollOut(region, Town.V3, "[\"ap-south\"]", Town.AP, 0);
         browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000);" + CONFIRM);
         browser.await("ask.innerText.includes('By now this takes back v3')");
-        browser.value(CONFIRM);
-        browser.await("document.querySelector('#ask-cancel').textContent === 'Close' || !ask.open");
+        confirmUntil("document.querySelector('#ask-cancel').textContent === 'Close' || !ask.open");
         assertThat(browser.text()).contains("v3 is rolled back in ap-south. If another version does harm");
     }
 
@@ -126,14 +124,16 @@ class RollbackDialogTest {
         v2FollowsV1AndV3FollowsV2();
         v3IsRolledBack();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
-        confirm();
+        browser.press("Roll back v2");
+        browser.await("ask.innerText.includes('v2 is taken back')");
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        confirmUntil(ANSWERED);
         assertThat(browser.value("ask.innerText").asText())
                 .contains("v3 is already rolled back", "v2 is taken back").doesNotContain("althing rollback");
         assertThat(browser.value("ask.querySelector('form').checkValidity()").asBoolean()).isFalse();
 
         browser.type("#ask-words", "v2 is wrong, too");
-        browser.value(CONFIRM);
-        browser.await("ask.innerText.includes('v2 is rolled back in eu-west')");
+        confirmUntil("ask.innerText.includes('v2 is rolled back in eu-west')");
         assertThat(serves(Town.EU, Town.V1)).isTrue();
     }
 
@@ -142,7 +142,7 @@ class RollbackDialogTest {
         v2FollowsV1AndV3FollowsV2();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         v3IsRolledBack();
-        confirm();
+        confirmUntil(ANSWERED);
         assertThat(browser.value("ask.innerText").asText()).doesNotContain("v2 is taken back")
                 .contains("v3 is already rolled back", "press \"Roll back\" beside");
     }
@@ -156,8 +156,7 @@ class RollbackDialogTest {
         press("secret", ofModel ? MODEL : rollout, button);
         assertThat(browser.value("document.querySelector('#ask-what').textContent").asText())
                 .contains("in eu-west", "not quarantined");
-        browser.value(CONFIRM);
-        browser.await("!ask.open || document.querySelector('#ask-cancel').textContent === 'Close' || " + FAULT);
+        confirmUntil("!ask.open || document.querySelector('#ask-cancel').textContent === 'Close' || " + FAULT);
         assertThat(serves(Town.EU, Town.V2)).isFalse();
         assertThat(serves(Town.AP, Town.V2)).isTrue();
     }
@@ -168,8 +167,7 @@ class RollbackDialogTest {
     void a_region_that_does_not_confirm_the_rollback_is_named(String button) throws Exception {
         Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
         press(Town.OPERATOR.id(), MODEL, button);
-        browser.value(CONFIRM);
-        browser.await(FAULT + "?.includes('Not confirmed yet by eu-west, where users may still get v2')");
+        confirmUntil(FAULT + "?.includes('Not confirmed yet by eu-west, where users may still get v2')");
         assertThat(browser.text()).contains("still served in ap-south");
     }
 
@@ -178,8 +176,7 @@ class RollbackDialogTest {
         v2CanGoBackInAllRegions();
         press(Town.OPERATOR.id(), MODEL, "Roll back");
         holdConfirmationsBack();
-        browser.value(CONFIRM);
-        browser.await("ask.open && ask.innerText.includes('Waiting for')");
+        confirmUntil("ask.open && ask.innerText.includes('Waiting for')");
         List.of(Town.AP, Town.EU).forEach(place -> Moves.confirm(region, place));
         browser.value("confirmed()");
         browser.await("!ask.open && live.textContent === 'Roll back: done'");
@@ -195,8 +192,7 @@ class RollbackDialogTest {
                         const plain = fetch;
                         window.fetch = async (to, how) => to.endsWith('/serving') ? Response.json({}, {status: 503}) : plain(to, how);
                         0""");
-        browser.value(CONFIRM);
-        browser.await(FAULT + "?.includes('could not be read, so users may still get v2')");
+        confirmUntil(FAULT + "?.includes('could not be read, so users may still get v2')");
     }
 
     @ParameterizedTest
@@ -209,8 +205,7 @@ class RollbackDialogTest {
         region.propose(Town.agent(Town.EU), Papers.rollCall(Town.EU, "eu-1", 1));
         region.propose(Town.agent(Town.EU), Papers.rollCall(Town.EU, "eu-1", 1, joined));
         press(Town.OPERATOR.id(), button.equals("Abort") ? rollout : MODEL, button);
-        browser.value(CONFIRM);
-        browser.await("!ask.open || ask.querySelector('#ask-cancel').textContent === 'Close'");
+        confirmUntil("!ask.open || ask.querySelector('#ask-cancel').textContent === 'Close'");
         List.of(Town.AP, Town.EU).forEach(place -> Moves.confirm(region, place));
         browser.await("!ask.open || " + ANSWERED);
         assertThat(browser.value(FAULT + " ?? 'closed'").asText())
@@ -235,7 +230,7 @@ class RollbackDialogTest {
                         window.fetch = async (to, how) => to !== location.href ? real(to, how)
                             : new Response((await (await real(to, how)).text()).replace('digits v1 to everybody', 'no version of digits any more'));
                         0""");
-        confirm();
+        confirmUntil(ANSWERED);
 
         assertThat(browser.value("document.querySelector('#ask-what').textContent").asText())
                 .contains("eu-west will serve no version");
@@ -247,8 +242,7 @@ class RollbackDialogTest {
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "harm"));
         Moves.confirm(region, Town.AP);
         press(Town.OPERATOR.id(), MODEL, "Quarantine");
-        browser.value(CONFIRM);
-        browser.await("document.querySelector('[data-post$=\"/v2/lift-quarantine\"]')");
+        confirmUntil("document.querySelector('[data-post$=\"/v2/lift-quarantine\"]')");
     }
 
     @Test
@@ -278,8 +272,7 @@ class RollbackDialogTest {
     /** The dialog reads no confirmations before the region has given its own. */
     private String saidOnceConfirmedBy(Region place) throws Exception {
         holdConfirmationsBack();
-        browser.value(CONFIRM);
-        browser.await("!ask.open || ask.querySelector('#ask-cancel').textContent === 'Close'");
+        confirmUntil("!ask.open || ask.querySelector('#ask-cancel').textContent === 'Close'");
         Moves.confirm(region, place);
         browser.value("confirmed()");
         browser.await("!ask.open || " + ANSWERED);
@@ -306,8 +299,7 @@ class RollbackDialogTest {
         press(Town.OPERATOR.id(), MODEL, "Roll back");
         changesGet("new Response('<h1>Log in</h1>', {headers: {'Content-Type': 'text/html'}})");
         for (int presses = 1; presses <= 2; presses++) {
-            browser.value(CONFIRM);
-            browser.await("keys.length === " + presses + " && " + ANSWERED);
+            confirmUntil("keys.length === " + presses + " && " + ANSWERED);
             assertThat(browser.text()).contains("may not have been done");
         }
         assertThat(browser.value("keys[0] === keys[1]").asBoolean()).as("it stays the same request").isTrue();
@@ -328,8 +320,7 @@ class RollbackDialogTest {
         changesGet("keys.length === 1 ? " + answer
                 + " : Response.json({detail: 'nothing was changed'}, {status: 503})");
         for (int presses = 1; presses <= 2; presses++) {
-            browser.value(CONFIRM);
-            browser.await("keys.length === " + presses + " && " + ANSWERED);
+            confirmUntil("keys.length === " + presses + " && " + ANSWERED);
             assertThat(browser.value(FAULT).asText()).contains("may still take effect", "console of another region")
                     .doesNotContain("Idempotency-Key");
         }
@@ -348,7 +339,7 @@ class RollbackDialogTest {
     void a_region_without_a_quorum_sends_the_person_to_another_one() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         changesGet("Response.json({detail: 'no leader is known'}, {status: 503})");
-        confirm();
+        confirmUntil(ANSWERED);
         assertThat(browser.text()).contains("no leader is known", "console of another region")
                 .doesNotContain("may still take effect");
     }
@@ -357,7 +348,7 @@ class RollbackDialogTest {
     @Tag("long")
     void a_stop_names_the_regions_that_have_not_confirmed_it() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Stop serving");
-        confirm();
+        confirmUntil(ANSWERED);
         assertThat(browser.value(FAULT).asText()).contains("Not confirmed yet by ap-south, eu-west",
                 "still get digits");
     }
@@ -372,7 +363,7 @@ class RollbackDialogTest {
                 window.fetch = async (to, how) => to.endsWith('/serving')
                   ? Response.json({items: [{region: 'ap-south', confirmed: !to.includes('.pro')}]}) : next(to, how);
                 0""");
-        confirm();
+        confirmUntil(ANSWERED);
         assertThat(browser.text()).contains("segments followed: digits.pro",
                 "Not confirmed yet by ap-south for digits.pro");
     }
@@ -394,7 +385,7 @@ class RollbackDialogTest {
     void a_rollout_asks_again_if_the_model_was_stopped_behind_its_dialog() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Roll out");
         region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"harm\"}");
-        confirm();
+        confirmUntil(ANSWERED);
         assertThat(browser.text()).contains("By now digits is not served in ap-south, eu-west");
     }
 }

@@ -315,7 +315,8 @@ abstract class JoiningCommand extends GuidedCommand {
                 .map(version -> name(version) + " from " + Views.join(version.path("verifiedIn")));
         if (held.isPresent()) {
             return Optional.of(member.node() + " to fetch files; versions left: " + versions.size() + ", such as "
-                    + held.get() + "\n  (if the nodes there are lost, replace or remove them first)");
+                    + held.get()
+                    + "\n  (should this not end because the nodes there are lost, replace or remove them first)");
         }
         List<String> recorded = new ArrayList<>(RecordedRequests.lacking(answer.orElseThrow()));
         if (!recorded.isEmpty()) {

@@ -236,8 +236,7 @@ public final class ApiClient {
             throw new UserError(ExitCode.OUTCOME_UNKNOWN,
                     "the connection broke before the answer came; " + call.whatNext() + tried, unanswered.get());
         }
-        return refused.orElseThrow(() -> new UserError(ExitCode.UNREACHABLE,
-                "no region can be reached; is the cluster running?" + tried));
+        return refused.orElseThrow(() -> new UserError(ExitCode.UNREACHABLE, Unreached.all(tried.toString())));
     }
 
     private static String why(Place place, IOException failure) {

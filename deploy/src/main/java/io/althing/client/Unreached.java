@@ -35,4 +35,11 @@ public final class Unreached {
     private static Stream<Throwable> causes(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
+
+    /** @param causes a line for each region */
+    static String all(String causes) {
+        boolean late = causes.strip().lines().allMatch(line -> line.endsWith("no answer in time"));
+        return "no region can be reached; is the cluster running?"
+                + (late ? " If so, this machine or its network may be overloaded" : "") + causes;
+    }
 }
