@@ -11,7 +11,7 @@
 @template.console.choice(label = "State", name = "state", choices = page.states(), search = page.search())
 <label>Model's owner <input name="owner" value="${page.search().text("owner")}"></label>
 @template.console.days(search = page.search())
-<button>Search</button></form>
+@if(page.search().text("former").equals("true"))<input type="hidden" name="former" value="true">@endif<button>Search</button></form>
 <section>@if(!page.rollouts().isEmpty())
 <div class="wide"><table class="stacked list"><thead><tr><th scope="col">Rollout</th><th scope="col">State</th><th scope="col">Regions</th><th scope="col">Requested</th></tr></thead><tbody>
 @for(var line : page.rollouts())!{var rollout = line.rollout();}

@@ -81,7 +81,7 @@ public final class BucketTier {
 
     /** Uploads new artifacts, deletes dropped objects and makes room on the disk. Nothing else changes the bucket. One thread. */
     public void tidy() throws IOException {
-        if (listed.plus(LISTING).isBefore(clock.instant())) {
+        if (listed.plus(LISTING).isBefore(clock.instant()) || listed.isAfter(clock.instant())) {
             compare(bucket.list());
             listed = clock.instant();
         }

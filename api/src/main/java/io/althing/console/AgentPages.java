@@ -76,7 +76,7 @@ public final class AgentPages implements AutoCloseable {
         }
         Instant now = clock.instant();
         said.put("region", region.value()).put("at", now.toString());
-        own.values().removeIf(told -> !told.at().isAfter(now.minus(OLD)));
+        own.values().removeIf(told -> !within(OLD, told.at()));
         if (own.containsKey(whose(said))
                 || own.keySet().stream().filter(key -> key.startsWith(region + "/")).count() < MOST_AGENTS) {
             own.put(whose(said), new Told(said, now));
@@ -94,15 +94,14 @@ public final class AgentPages implements AutoCloseable {
 
     /** What agents told this node of late, as the objects of a JSON array. */
     public String told() {
-        Instant since = clock.instant().minus(OLD);
-        return "[" + String.join(",", own.values().stream().filter(told -> told.at().isAfter(since))
+        return "[" + String.join(",", own.values().stream().filter(told -> within(OLD, told.at()))
                 .map(told -> told.page().toString()).toList()) + "]";
     }
 
     /** What all agents said, a second or two old. Waits for it only if nobody has looked of late, and not for long. */
     public List<JsonNode> everywhere() {
         Seen last = seen;
-        if (last.at().isAfter(clock.instant().minus(LATELY))) {
+        if (within(LATELY, last.at())) {
             at();
             return last.pages();
         }
@@ -119,7 +118,7 @@ public final class AgentPages implements AutoCloseable {
     /** When {@link #everywhere} was last renewed, which this begins anew if it was a second ago. */
     Instant at() {
         Instant last = seen.at();
-        if (last.isBefore(clock.instant().minus(PATIENCE))) {
+        if (!within(PATIENCE, last)) {
             var unused = ask();
         }
         return last;
@@ -161,7 +160,12 @@ public final class AgentPages implements AutoCloseable {
 
     /** A node that is slow once does not make its region's agent silent. */
     private boolean recent(JsonNode page) {
-        return toldAt(page).isAfter(clock.instant().minus(OLD));
+        return within(OLD, toldAt(page));
+    }
+
+    /** On either side of now, since a clock may be set back. */
+    private boolean within(Duration span, Instant time) {
+        return Duration.between(time, clock.instant()).abs().compareTo(span) < 0;
     }
 
     private static Instant toldAt(JsonNode page) {

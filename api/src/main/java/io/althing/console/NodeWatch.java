@@ -109,7 +109,7 @@ final class NodeWatch implements AutoCloseable {
         if (known.at().isEmpty()) {
             return ask().copy().completeOnTimeout(known, A_MOMENT.toMillis(), TimeUnit.MILLISECONDS).join();
         }
-        if (known.at().get().isBefore(clock.instant().minus(SEEN))) {
+        if (Duration.between(known.at().get(), clock.instant()).abs().compareTo(SEEN) > 0) {
             var unused = ask();
         }
         return known;

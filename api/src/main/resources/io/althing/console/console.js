@@ -137,7 +137,7 @@ async function show() {
       ? `This node has not renewed the page since ${since}, so what you see may be old. It says: `
       : `This node has not answered since ${since}. What you see may be old: open the console of another region.`;
     // screen readers say each change, and a refusal may name a new time or request each second
-    if ((silence.hidden || !silence.textContent.startsWith(words)) && Date.now() - answered > 2 * PAUSE) {
+    if ((silence.hidden || !silence.textContent.startsWith(words)) && Math.abs(Date.now() - answered) > 2 * PAUSE) {
       silence.textContent = words + (refusal ?? '');
       silence.hidden = false;
     }
@@ -181,7 +181,7 @@ function ask(button) {
   dialog.querySelector('#ask-what').textContent = button.dataset.what ?? '';
   dialog.querySelector('#ask-ok').textContent = button.textContent;
   dialog.querySelector('#ask-ok').className = button.className;
-  dialog.querySelector('#ask-ok').disabled = false;
+  lock(false);
   dialog.querySelector('#ask-cancel').textContent = 'Cancel';
   dialog.querySelector('#ask-fault').textContent = '';
   const words = dialog.querySelector('#ask-words');
@@ -203,6 +203,11 @@ const servedButtons = () => [...content.querySelectorAll('td .stop[data-post$="/
 function offerVersions({what}) {
   dialog.querySelector('#ask-versions').replaceChildren(...(what?.includes('To name a version, press "Roll back"') ? servedButtons() : [])
     .map(button => Object.assign(button.cloneNode(), {textContent: `Roll back ${JSON.parse(button.dataset.body).version}`})));
+}
+
+// What is changed after the press would not be sent.
+function lock(sending) {
+  dialog.querySelector('#ask-ok').disabled = dialog.querySelector('#ask-regions').disabled = dialog.querySelector('#ask-words').readOnly = sending;
 }
 
 function offerRegions({regions, unserved}) {
@@ -326,7 +331,6 @@ let verification = Promise.resolve();
 
 async function send() {
   const fault = dialog.querySelector('#ask-fault');
-  const ok = dialog.querySelector('#ask-ok');
   const {field, post, seen, method = 'POST'} = pressed.dataset;
   const regions = pressed.dataset.regions && [...dialog.querySelectorAll('#ask-regions :checked')].map(box => box.value);
   if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
@@ -336,7 +340,7 @@ async function send() {
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {...sent, body, key: newKey()};
   const [request, button] = [sent, pressed];
-  ok.disabled = true;
+  lock(true);
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
   const news = (await Promise.all([unseenQuarantine, unseenReplacement, unseenStop, unseenEnd, unseenLoss, unseenVersion, unseenRegions, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
@@ -351,7 +355,7 @@ async function send() {
     const what = dialog.querySelector('#ask-what');
     what.textContent = /\/(abort|rollback|promote|resume)$/.test(post) ? news : `${what.textContent} ${news}`.trim();
     fault.textContent = `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
-    ok.disabled = false;
+    lock(false);
     return;
   }
   const slow = setTimeout(() => { if (sent === request) fault.textContent = 'Sent; this node has not answered yet'; }, 3000);
@@ -370,7 +374,7 @@ async function send() {
     else if (outcome) await confirmed(outcome, request);
     return;
   }
-  ok.disabled = false;
+  lock(false);
   // a refusal settles only the tries under its key, and 401 and 429 settle none
   if (done || (answer?.status >= 400 && answer.status < 500 && ![401, 429].includes(answer.status))) sent = {unsettled: sent.unsettled !== sent.key && sent.unsettled};
   if (!done) {

@@ -10,7 +10,7 @@ async function signIn(token, quietly) {
     document.querySelector('#sign-in-fault').textContent = 'This has a character that no token has, perhaps a curly quote or an invisible one. Copy the token again';
     return;
   }
-  const answer = await fetch('/console/signin', {method: 'POST', headers: {Authorization: `Bearer ${token}`}}).catch(() => undefined);
+  const answer = await fetch('/console/signin', {method: 'POST', headers: {Authorization: `Bearer ${token}`}, signal: AbortSignal.timeout(15_000)}).catch(() => undefined);
   if (answer?.ok) location.replace(form.dataset.next + place());
   else if (!quietly) document.querySelector('#sign-in-fault').textContent = await answer?.text() ?? 'This node does not answer; try again, or in the console of another region';
 }

@@ -76,4 +76,18 @@ class AgentPagesTest {
             assertThat(Stream.generate(() -> nodes).limit(20).anyMatch(AgentPagesTest::knownAtFirstLook)).isTrue();
         }
     }
+
+    @Test
+    void a_clock_that_is_set_back_keeps_no_silent_agent_alive() throws IOException {
+        Instant[] now = {Town.NOON.plusSeconds(3600)};
+        try (var own = new AgentPages(Peers.none(), () -> now[0])) {
+            own.tell(Town.EU, bytes("{}"));
+            assertThat(own.everywhere()).hasSize(1);
+
+            now[0] = Town.NOON;
+            own.tell(Town.US, bytes("{}"));
+
+            assertThat(own.everywhere()).extracting(page -> page.path("region").asText()).containsExactly("us-east");
+        }
+    }
 }
