@@ -110,7 +110,7 @@ class Client:
             error.args = (_explained(error, body, key),)
             raise
         self._gather(holders)
-        return self._ready(registered, math.inf if timeout is None else timeout) if wait else registered
+        return self._ready(registered, holders, math.inf if timeout is None else timeout) if wait else registered
 
     def _upload(self, file: _files.File) -> str | None:
         self._api.upload(file)
@@ -127,15 +127,17 @@ class Client:
                         f"the version is registered, but only {holder} has {file.name}: {error}", stacklevel=3
                     )
 
-    def _ready(self, version: Version, timeout: float) -> Version:
+    def _ready(self, version: Version, holders: dict[_files.File, str | None], timeout: float) -> Version:
         end = time.monotonic() + timeout
         name = f"{version.model} {version.version}"
         trouble = ""
+        supplied = {self._api.region}
         while not version.ready:
             if time.monotonic() >= end:
                 raise TimedOut(
                     f"{name} is registered, but not ready after {timeout:g} s: verified in {version.verified_in}{trouble}."
-                    " The regions go on fetching its files; see `althing status`"
+                    " The regions go on fetching its files; see `althing status`."
+                    " If the region that has a file is lost: althing artifact put FILE"
                 )
             time.sleep(_POLL_SECONDS)
             try:
@@ -144,6 +146,9 @@ class Client:
                 trouble = ", when a region last answered"
             except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
+            if not version.ready and self._api.region not in supplied:
+                supplied.add(self._api.region)
+                self._gather(holders)
         return version
 
     def version(self, model: str, version: str) -> Version:

@@ -59,7 +59,7 @@ record ModelFork(ApiClient client, ModelName from, ModelName to, Consumer<String
             ApiRequest put = ApiRequest.put(path(to), JsonNodes.object().set("tags", JsonNodes.tree(tags)));
             send(new ApiRequest("PATCH", path(to), put.body(), put.headers(), put.deadline()));
         }
-        return ReadyVersion.await(() -> client, registered(source, version), PATIENCE, progress);
+        return ReadyVersion.await(() -> client, registered(source, version), PATIENCE, progress, region -> {});
     }
 
     private static void requireServable(JsonNode source, String name) {

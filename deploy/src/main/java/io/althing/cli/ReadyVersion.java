@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.time.Duration;
@@ -19,10 +20,11 @@ final class ReadyVersion {
     /**
      * The version once it is ready. A cluster that is busy or does not answer is asked again.
      *
+     * @param answering is told each region that says that it is not ready
      * @throws UserError if the time is up or the token is refused; never with the code that says that nothing was changed
      */
-    static JsonNode await(Supplier<ApiClient> client, JsonNode registered, Duration patience, Consumer<String> progress)
-            throws InterruptedException {
+    static JsonNode await(Supplier<ApiClient> client, JsonNode registered, Duration patience, Consumer<String> progress,
+            Consumer<String> answering) throws InterruptedException {
         String model = Views.text(registered, "model");
         String name = model + " " + Views.text(registered, "version");
         ApiRequest read = ApiRequest.get("/v1/models/" + model + "/versions/" + Views.text(registered, "version"));
@@ -36,7 +38,7 @@ final class ReadyVersion {
                 throw new UserError(ExitCode.REFUSED, name + " is registered, but not ready after "
                         + patience.toSeconds() + " s: " + holders + trouble
                         + ". The regions go on fetching its files; see `althing status` and `althing version show "
-                        + name + "`");
+                        + name + "`. If the region that has a file is lost: althing artifact put FILE");
             }
             if (!holders.equals(told)) {
                 progress.accept("waiting for a majority of the regions to fetch " + name + "; " + holders);
@@ -44,11 +46,14 @@ final class ReadyVersion {
             }
             Thread.sleep(PAUSE);
             try {
-                version = client.get()
+                ApiResponse answer = client.get()
                         .need(patience.minusNanos(System.nanoTime() - start).compareTo(read.deadline()) < 0
                                 ? read.briefly()
-                                : read)
-                        .json();
+                                : read);
+                version = answer.json();
+                if (!version.path("ready").asBoolean()) {
+                    answering.accept(answer.region());
+                }
                 trouble = "";
             } catch (UserError e) {
                 if (e.exitCode() != ExitCode.UNREACHABLE

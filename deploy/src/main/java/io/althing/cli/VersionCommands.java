@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -180,15 +181,20 @@ final class VersionCommands {
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());
         ApiResponse registered = client.need(call);
-        gather(holders, registered.region(), client, cluster::progress);
+        Set<String> supplied = new HashSet<>();
+        Consumer<String> answering = region -> {
+            if (supplied.add(region)) {
+                gather(holders, region, client, cluster::progress);
+            }
+        };
+        answering.accept(registered.region());
         return cluster.print(waits
                 ? ReadyVersion.await(cluster.following(client), registered.json(),
-                        Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),
-                        cluster::progress)
+                        Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)), cluster::progress, answering)
                 : registered.json(), CatalogViews::version);
     }
 
-    /** Sends the files to the region that took the registration: one that was lost meanwhile cannot pass them on. */
+    /** Sends the files to the region that answers now: one that was lost meanwhile cannot pass them on. */
     private static void gather(Map<ArtifactFile, String> holders, String region, ApiClient client,
             Consumer<String> progress) {
         List<ArtifactFile> elsewhere = holders.keySet().stream().filter(part -> !region.equals(holders.get(part)))

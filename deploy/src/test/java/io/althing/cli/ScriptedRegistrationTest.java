@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ArtifactFile;
 import io.althing.client.JsonNodes;
+import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -101,5 +102,19 @@ class ScriptedRegistrationTest {
         assertThat(register("--timeout=5")).isEqualTo(2);
         assertThat(register("--wait", "--timeout=-1")).isEqualTo(2);
         assertThat(region.asked).isEmpty();
+    }
+
+    @Test
+    void a_region_that_answers_the_wait_in_place_of_the_first_gets_the_file_once() throws IOException {
+        try (var eu = new FakeRegion("eu")) {
+            String upload = "PUT /v1/artifacts/" + Sha256.of("weights");
+            FakeRegion.endpoints(region, eu).write(home.resolve("endpoints.json"));
+            region.answer(VERSION, 503, "{}");
+            eu.answer("GET /v1/models?consistency=linearizable&pageSize=1", 503, "{}").answer(upload, 201, "{}")
+                    .answerOnce(VERSION, 200, PENDING).answer(VERSION, 200, PENDING.replace("false", "true"));
+
+            assertThat(register("--wait")).as(err.toString()).isZero();
+            assertThat(eu.asked).filteredOn(asked -> asked.line().equals(upload)).hasSize(1);
+        }
     }
 }
