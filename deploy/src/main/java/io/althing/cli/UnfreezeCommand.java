@@ -12,6 +12,7 @@ import io.althing.client.UserError;
 import io.althing.registry.Actor;
 import io.althing.registry.FreezeId;
 import io.althing.registry.ModelName;
+import io.althing.registry.Region;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -77,23 +78,28 @@ final class UnfreezeCommand implements Callable<Integer> {
     private static List<String> underWay(ApiClient client, String id, List<String> models) {
         var own = new Actor.Limits(models, List.of());
         try {
-            List<JsonNode> regions = remaining(client).path("items").valueStream()
-                    .filter(each -> Views.text(each, "id").equals(id))
-                    .flatMap(each -> each.path("regions").valueStream()).toList();
+            List<JsonNode> freeze = remaining(client).path("items").valueStream()
+                    .filter(each -> Views.text(each, "id").equals(id)).toList();
             return Listing.all(client, "/v1/rollouts?consistency=linearizable&active=true").path("items").valueStream()
                     .filter(rollout -> List.of("awaiting-approval", "running", "paused", "monitoring")
                             .contains(Views.text(rollout, "state"))
-                            && (regions.isEmpty() || rollout.path("scope").valueStream().anyMatch(regions::contains))
-                            && own.include(new ModelName(Views.text(rollout, "model"))))
+
+                            && own.include(new ModelName(Views.text(rollout, "model")))
+                            && freeze.stream().anyMatch(one -> holds(client, one, rollout)))
                     .map(rollout -> "this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
                             + Views.text(rollout, "version")
-                            + "; if it should not go on: althing rollout abort " + Views.text(rollout, "id")
+                            + "; to take it back in all its regions: althing rollout abort " + Views.text(rollout, "id")
                             + " --reason TEXT")
                     .toList();
         } catch (UserError unanswered) {
             return List
                     .of("these models' rollouts could not be read; to see which go on: althing rollout list --active");
         }
+    }
+
+    private static boolean holds(ApiClient client, JsonNode freeze, JsonNode rollout) {
+        return ModelFreezes.of(client, new ModelName(Views.text(rollout, "model"))).holds(freeze,
+                rollout.path("scope").valueStream().map(region -> new Region(region.asText())).toList());
     }
 
     /** The segments that the freeze holds only because it names one of these models. */

@@ -174,7 +174,10 @@ public final class FeatureLevel {
     /** From this level on, the {@link Index} lists versions by their metrics, refusals during a freeze name the abort, and a monitoring says what that does. */
     public static final int METRICS = 31;
 
-    private static final int OF_BUILD = Math.max(METRICS, CommandRules.newest(Command.class));
+    /** From this level on, a refusal that advises an abort names the regions that would lose a promoted version. */
+    public static final int PROMOTED_REGIONS = 32;
+
+    private static final int OF_BUILD = Math.max(PROMOTED_REGIONS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

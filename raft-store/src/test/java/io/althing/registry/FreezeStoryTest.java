@@ -83,6 +83,23 @@ class FreezeStoryTest {
     }
 
     @Test
+    void a_fix_is_told_how_to_end_a_frozen_rollout_and_spare_the_promoted_regions() {
+        frozen(List.of(EU));
+        RolloutId id = town.rollout(V2, AP, EU);
+        town.promote(id, AP);
+        town.confirmAll();
+        var fix = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V3, List.of(), "");
+
+        assertThat(town.refused(OPERATOR, fix).detail()).contains("also takes v2 from ap-south",
+                "althing rollback digits v2 --regions eu-west ");
+
+        town.does(OPERATOR,
+                new Command.RollbackModel(Town.DIGITS, Optional.of(V2), Optional.empty(), List.of(EU), "a fix"));
+        assertThat(town.target(AP).stable()).contains(V2);
+        assertThat(town.rollout(id).state().ended()).isTrue();
+    }
+
+    @Test
     void a_rollback_works_in_a_freeze() {
         town.live(V2);
         frozen(List.of());

@@ -181,7 +181,7 @@ final class RolloutRequests {
                 .or(() -> Rollbacks.running(context.state(), command.model()).filter(r -> r.state().active())
                         .map(Rollout::id));
         if (active.isPresent()) {
-            return Optional.of(Succession.inFlight(command.model(), active.get()));
+            return Optional.of(Succession.inFlight(context, command.model(), active.get()));
         }
         if (context.state().get(Table.ROLLOUTS, command.rollout().value()).isPresent()) {
             return Optional.of(DecisionContext.refuse(new Rejection.AlreadyExists("rollout", command.rollout().value(),
@@ -225,7 +225,10 @@ final class RolloutRequests {
                 : "";
         if (running >= most && context.follows(FeatureLevel.METRICS)
                 && !Freeze.active(context.state(), context.at().time()).isEmpty()) {
-            remedy += ". Frozen ones count until their freeze ends; to make room: althing rollout abort ID --reason TEXT";
+            remedy += ". Frozen ones count until their freeze ends; to make room: althing rollout abort ID --reason TEXT"
+                    + (context.follows(FeatureLevel.PROMOTED_REGIONS)
+                            ? ". If regions have promoted it and should keep it, instead: althing rollback MODEL VERSION --regions FROZEN --reason TEXT"
+                            : "");
         }
         return running < most
                 ? Optional.empty()

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a rollout that starts ends of the model's rollout before. While it waits for approvals, the one before goes on. */
 final class Succession {
@@ -129,7 +131,7 @@ final class Succession {
                     + ". Request it again: althing rollout abort " + next.id()));
         }
         return former.filter(r -> RollbackVoteDecisions.isOpen(context.state(), r)).map(Succession::voting)
-                .or(() -> former.filter(r -> r.state().active()).map(r -> inFlight(next.model(), r.id())))
+                .or(() -> former.filter(r -> r.state().active()).map(r -> inFlight(context, next.model(), r.id())))
                 .or(() -> former.flatMap(r -> AgentLeases.rolledBackIn(context.state(), r)))
                 .or(() -> monitoringGoesOn(context, next.model()));
     }
@@ -139,7 +141,7 @@ final class Succession {
         RegistryState state = context.state();
         return Rollbacks.running(state, model).filter(r -> r.state() == Rollout.State.MONITORING)
                 .filter(r -> Rollbacks.parts(state, r).stream().anyMatch(part -> Questions.inMonitoring(state, part)))
-                .map(r -> inFlight(model, r.id())).or(() -> Freezes.monitoring(context, model));
+                .map(r -> inFlight(context, model, r.id())).or(() -> Freezes.monitoring(context, model));
     }
 
     static Outcome voting(Rollout former) {
@@ -147,9 +149,29 @@ final class Succession {
                 + "; wait for the result, or end its rollout: althing rollout abort " + former.id());
     }
 
-    static Outcome inFlight(ModelName model, RolloutId active) {
+    static Outcome inFlight(DecisionContext context, ModelName model, RolloutId active) {
         return DecisionContext.notNow("rollout-in-flight", "rollout " + active + " of model '" + model
-                + "' has not ended; wait, or end it: althing rollout abort " + active);
+                + "' has not ended; wait, or end it: althing rollout abort " + active
+                + (context.follows(FeatureLevel.PROMOTED_REGIONS)
+                        ? context.state().get(Table.ROLLOUTS, active.value())
+                                .map(rollout -> lossByAbort(context.state(), rollout)).orElse("")
+                        : ""));
+    }
+
+    private static String lossByAbort(RegistryState state, Rollout rollout) {
+        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
+        String promoted = names(parts.stream().filter(RegionRollout::full));
+        String waiting = names(
+                parts.stream().filter(part -> !part.full() && part.phase() != RegionRollout.Phase.ROLLED_BACK));
+        return promoted.isEmpty() || waiting.isEmpty() || rollout.state() == Rollout.State.ROLLING_BACK
+                ? ""
+                : ". That also takes " + rollout.version() + " from " + promoted
+                        + "; to end it only in the other regions: althing rollback "
+                        + rollout.model() + " " + rollout.version() + " --regions " + waiting + " --reason TEXT";
+    }
+
+    private static String names(Stream<RegionRollout> parts) {
+        return parts.map(part -> part.region().value()).collect(Collectors.joining(","));
     }
 
     /** Ends the monitoring of the rollout before, whose version is the stable one from then on, and the watch over its users. */
