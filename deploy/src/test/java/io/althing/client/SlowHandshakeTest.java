@@ -24,7 +24,7 @@ class SlowHandshakeTest {
     void a_first_handshake_that_takes_too_long_is_tried_once_more() throws Exception {
         assertConnectsTwice(Duration.ofSeconds(1),
                 client -> assertThatThrownBy(() -> client.send(ApiRequest.get("/v1/models"))).hasMessageEndingWith(
-                        "running?\n  eu-west at " + client.places().getFirst().api() + ": no answer in time"));
+                        "overloaded\n  eu-west at " + client.places().getFirst().api() + ": no answer in time"));
     }
 
     @Test
