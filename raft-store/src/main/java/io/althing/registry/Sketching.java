@@ -4,7 +4,7 @@ import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
 /**
- * Reduces the rows of a table with ASCII keys to the little that a search needs. A store may keep the sketches in memory under this object, so it
+ * Reduces the rows of a table to the little that a search needs. A store may keep the sketches in memory under this object, so it
  * must be a constant.
  *
  * @param bytes about how much memory a sketch takes

@@ -3,7 +3,10 @@ package io.althing.store;
 import io.althing.registry.Hint;
 import io.althing.registry.RegistryState.Row;
 import io.althing.registry.Sketching;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,9 @@ final class SketchCache {
     /** To decode a row takes four times as long as to pass over it, so one search makes no more blocks. */
     private static final int NEW_BLOCKS = 1024;
     private static final int OVERHEAD = 256;
-    private static final String END = "\u007f";
+    private static final String END = Character.toString(Character.MAX_CODE_POINT);
+    private static final Comparator<String> AS_STORED = Comparator
+            .comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
     private final Map<Sketching<?, ?>, TreeMap<String, Block>> blocks = new HashMap<>();
     private final Map<String, Long> changedAt = new HashMap<>();
@@ -53,7 +58,7 @@ final class SketchCache {
         changedAt.put(table, index);
         blocks.forEach((sketching, kept) -> {
             Map.Entry<String, Block> block = sketching.table().name().equals(table) ? kept.floorEntry(key) : null;
-            if (block != null && key.compareTo(block.getValue().end()) < 0) {
+            if (block != null && AS_STORED.compare(key, block.getValue().end()) < 0) {
                 kept.remove(block.getKey());
                 freeBytes += block.getValue().bytes();
             }
@@ -77,10 +82,11 @@ final class SketchCache {
             return known.room() && made.incrementAndGet() <= NEW_BLOCKS
                     ? block(state, index, sketching, key, known.end())
                     : new Span<>(known.end(), state.between(sketching.table(), key,
-                            Collections.min(List.of(end, known.end())), hint).map(Row::value).map(sketching.of()));
+                            Collections.min(List.of(end, known.end()), AS_STORED), hint).map(Row::value)
+                            .map(sketching.of()));
         };
         return Stream.iterate(Optional.of(from.apply(prefix)), Optional::isPresent,
-                last -> last.map(Span::end).filter(key -> key.compareTo(end) < 0).map(from))
+                last -> last.map(Span::end).filter(key -> AS_STORED.compare(key, end) < 0).map(from))
                 .flatMap(span -> span.orElseThrow().sketches());
     }
 
@@ -89,9 +95,9 @@ final class SketchCache {
     }
 
     private synchronized Known known(Sketching<?, ?> sketching, String key, long index) {
-        TreeMap<String, Block> kept = blocks.computeIfAbsent(sketching, first -> new TreeMap<>());
+        TreeMap<String, Block> kept = blocks.computeIfAbsent(sketching, first -> new TreeMap<>(AS_STORED));
         Map.Entry<String, Block> block = kept.floorEntry(key);
-        return block != null && key.compareTo(block.getValue().end()) < 0
+        return block != null && AS_STORED.compare(key, block.getValue().end()) < 0
                 ? new Known(block.getValue().end(), Optional.of(block.getValue()).filter(one -> one.index() <= index),
                         false)
                 : new Known(Objects.requireNonNullElse(kept.higherKey(key), END), Optional.empty(),
@@ -112,7 +118,7 @@ final class SketchCache {
 
     private synchronized void keep(Sketching<?, ?> sketching, String from, Block block) {
         Known now = known(sketching, from, block.index());
-        if (now.room() && block.end().compareTo(now.end()) <= 0) {
+        if (now.room() && AS_STORED.compare(block.end(), now.end()) <= 0) {
             Objects.requireNonNull(blocks.get(sketching)).put(from, block);
             freeBytes -= block.bytes();
         }

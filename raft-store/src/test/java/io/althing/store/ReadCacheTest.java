@@ -2,6 +2,7 @@ package io.althing.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.Hint;
 import io.althing.registry.ModelName;
@@ -9,6 +10,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Sketching;
 import io.althing.registry.Table;
 import io.althing.registry.Tag;
+import io.althing.registry.TagText;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
@@ -101,6 +103,18 @@ class ReadCacheTest {
         assertThat(tiny.sketches(stored, 1, names, "", Hint.words(""))).as("with its memory used up")
                 .isEqualTo(under.apply(""));
         assertThat(tiny.keeps(names)).isFalse();
+    }
+
+    @Test
+    void a_new_tag_is_sketched_although_its_key_sorts_otherwise_in_java_than_in_the_store() {
+        Function<String, List<String>> under = prefix -> town.one()
+                .view(state -> state.sketches(VALUES, prefix, Hint.words("")).toList()).value();
+        assertThat(under.apply("digits/ｱ")).isEmpty();
+
+        town.does(Town.OPERATOR, new CatalogCommand.EditModel(Town.DIGITS, Optional.empty(), Optional.empty(),
+                List.of(new TagText("𠮷", "new")), List.of()));
+
+        assertThat(under.apply("")).containsExactly("new");
     }
 
     private void create(String model) {
