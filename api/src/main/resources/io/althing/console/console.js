@@ -296,7 +296,7 @@ async function unseenLoss(button) {
 
 // A rollback without a version takes the newest, which may by now be somebody's fix. It is urgent, so it waits only a moment for the page.
 async function unseenVersion({dataset: {post, body}}) {
-  if (!post.endsWith('/rollback') || JSON.parse(body).version ) return undefined;
+  if (!post.endsWith('/rollback') || JSON.parse(body).version) return undefined;
   const named = words => words?.match(/As of now that is (\S+):/)?.[1];
   const shown = named(dialog.querySelector('#ask-what').textContent);
   const now = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, 1000))?.what;
