@@ -79,8 +79,11 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
 
     /** What the state says; the frame and what happened last come from elsewhere. */
     static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout layout, PastRollouts past) {
+        List<ServingTarget> targets = state.all(Table.TARGETS, "").stream()
+                .filter(target -> state.get(Table.MODELS, target.model().value()).isPresent())
+                .sorted(Comparator.comparing(ServingTarget::model)).toList();
         List<Lane> lanes = state.all(Table.REGIONS, "").stream()
-                .map(region -> lane(state, region, leader, past))
+                .map(region -> lane(state, region, leader, targets, past))
                 .toList();
         List<Need> needs = new ArrayList<>();
         List<Journey> journeys = new ArrayList<>();
@@ -104,11 +107,10 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 journeys.add(Journey.of(state, rollout, now));
             }
         }
-        state.all(Table.TARGETS, "").stream()
+        targets.stream()
                 .filter(t -> state.get(Table.REGIONS, t.region().value()).filter(r -> !r.absent()).isPresent())
-                .filter(t -> state.get(Table.MODELS, t.model().value()).isPresent())
                 .forEach(target -> new TargetSummary(state, target, past).need().ifPresent(needs::add));
-        state.all(Table.TARGETS, "").forEach(target -> Dependencies.unmet(state, target)
+        targets.forEach(target -> Dependencies.unmet(state, target)
                 .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
         Index.Versions.QUARANTINED.models(state).flatMap(
                 model -> Stream.concat(Stream.of(model), Segment.of(state, model).stream().map(Segment::servedBy)))
@@ -185,12 +187,13 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
     }
 
     private static Lane lane(RegistryState state, RegionRecord region, Optional<NodeId> leader,
-            PastRollouts past) {
+            List<ServingTarget> targets, PastRollouts past) {
         return new Lane(region.region().value(), leader.stream().anyMatch(node -> state.get(Table.MEMBERS, node.value())
                 .filter(member -> member.region().equals(region.region())).isPresent()),
                 region.absent() ? "absent" : region.paused() ? "on hold" : "",
                 state.get(Table.AGENTS, region.region().value()).map(Overview::roles).orElse(""),
-                ServingTarget.in(state, region.region()).stream().map(target -> new TargetSummary(state, target, past))
+                targets.stream().filter(target -> target.region().equals(region.region()))
+                        .map(target -> new TargetSummary(state, target, past))
                         .filter(summary -> !summary.ofFormerModel()).map(TargetSummary::serving).toList());
     }
 

@@ -9,18 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Answers repeated reads without the store while their table is unchanged. A snapshot from before a table's last change neither uses nor fills
- * it. Any thread; the least recently used go first.
+ * Answers repeated reads without the store while their group is unchanged: the rows of a table whose keys are equal up to the first slash. A read
+ * across groups depends on the whole table. A snapshot from before the last change neither uses nor fills it. Any thread; the least recently used go first.
  */
 final class ReadCache {
     /** Counted for each result, also for an empty one. */
     private static final int OVERHEAD = 128;
 
+    private static final int STAMPS = 1 << 15;
+
     private final DecodedRows rows;
+    /** The index of each group's last change. Groups that share a stamp only cost each other a miss. */
+    private final AtomicLongArray groupChangedAt = new AtomicLongArray(STAMPS);
     private final Map<String, Long> changedAt = new ConcurrentHashMap<>();
     private final RecentValues<Query, Result> results = new RecentValues<>();
     private final SketchCache sketches = new SketchCache(Runtime.getRuntime().maxMemory() / 8);
@@ -41,6 +46,15 @@ final class ReadCache {
     void changing(String table, String key, long index) {
         sketches.changing(table, key, index);
         changedAt.put(table, index);
+        groupChangedAt.set(stamp(table, key), index);
+    }
+
+    private static int stamp(String table, String key) {
+        int hash = table.hashCode();
+        for (int i = 0; i < key.length() && key.charAt(i) != '/'; i++) {
+            hash = 31 * hash + key.charAt(i);
+        }
+        return (hash ^ (hash >>> 16)) & (STAMPS - 1);
     }
 
     /** @param index the snapshot's applied index */
@@ -84,7 +98,9 @@ final class ReadCache {
     // a query's kind and table fix the type of its result
     @SuppressWarnings("unchecked")
     private <R> R read(Query query, KeyValueView view, long index, Function<RegistryState, R> load) {
-        long changed = changedAt.getOrDefault(query.table(), 0L);
+        long changed = query.kind() == Kind.ROW || query.key().indexOf('/') >= 0
+                ? groupChangedAt.get(stamp(query.table(), query.key()))
+                : changedAt.getOrDefault(query.table(), 0L);
         Result known = changed <= index ? results.get(query) : null;
         if (known != null && known.changedAt() == changed) {
             return (R) known.value();

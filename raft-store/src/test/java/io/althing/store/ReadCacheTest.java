@@ -37,7 +37,8 @@ class ReadCacheTest {
         return List.of(state.get(Table.TAGS, "digits/0"), state.all(Table.TAGS, "digits/"),
                 state.keys(Table.TAGS, "digits/", Optional.empty(), 2),
                 state.range(Table.TAGS, "digits/", Optional.of("digits/0"), 2),
-                state.keys(Table.INDEX, "", Optional.empty(), 9), state.sketches(VALUES, "", Hint.words("")).toList());
+                state.keys(Table.INDEX, "", Optional.empty(), 9), state.all(Table.TAGS, "dig"),
+                state.sketches(VALUES, "", Hint.words("")).toList());
     }
 
     private void write() {
@@ -70,10 +71,11 @@ class ReadCacheTest {
     }
 
     @Test
-    void a_repeated_read_outlasts_writes_to_other_tables() {
+    void a_repeated_read_outlasts_writes_to_other_tables_and_other_models() {
         write();
         List<?> third = Stream.generate(() -> town.one().view(ReadCacheTest::read).value()).limit(3).toList().getLast();
-        town.does(Town.OPERATOR, new Command.CreateModel(new ModelName("other"), "", "olga"));
+        create("other");
+        town.does(Town.OPERATOR, new Command.SetTag(new ModelName("other"), "0", "new"));
         assertThat(town.one().view(ReadCacheTest::read).value().get(2)).isSameAs(third.get(2));
     }
 
@@ -119,5 +121,15 @@ class ReadCacheTest {
 
     private void create(String model) {
         town.does(Town.OPERATOR, new Command.CreateModel(new ModelName(model), "", "olga"));
+    }
+
+    @Test
+    void nearly_all_of_what_a_large_page_reads_in_turn_is_admitted_at_the_third_time() {
+        var repeats = new Repeats();
+        List<Long> keys = random.longs(3000).boxed().toList();
+        List<Long> admitted = Stream.generate(() -> keys.stream().filter(repeats::again).count()).limit(3).toList();
+
+        assertThat(admitted).startsWith(0L, 0L);
+        assertThat(admitted.getLast()).isGreaterThan(2900);
     }
 }
