@@ -2,6 +2,7 @@ package io.althing.artifacts;
 
 import io.althing.registry.Artifact;
 import io.althing.registry.Sha256;
+import io.althing.web.Http;
 import io.althing.web.Peers;
 import io.althing.web.Rarely;
 import java.io.IOException;
@@ -15,10 +16,11 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -87,10 +89,26 @@ final class ArtifactSources {
     }
 
     private boolean fetchAlone(ArtifactStore store, Artifact artifact, Runnable idle) throws InterruptedException {
-        Queue<URI> waiting = new ArrayDeque<>(inTurn());
+        Deque<URI> waiting = new ArrayDeque<>(inTurn());
         Set<URI> late = new HashSet<>();
+        Set<URI> lacking = new LinkedHashSet<>();
+        Set<URI> askedAgain = new HashSet<>();
+        // whoever sent the file to a node that hangs sends it to another one
+        Alternative arrived = () -> {
+            if (store.isOnDisk(artifact.digest())) {
+                return true;
+            }
+            for (URI other : lacking) {
+                if (!askedAgain.contains(other) && has(other, artifact.digest())) {
+                    askedAgain.add(other);
+                    waiting.addFirst(other);
+                    return true;
+                }
+            }
+            return false;
+        };
         for (URI source = waiting.poll(); source != null; source = waiting.poll()) {
-            var patience = new Patience(!waiting.isEmpty() && !late.contains(source), idle);
+            var patience = new Patience(!waiting.isEmpty() && !late.contains(source), idle, arrived);
             try {
                 boolean came = fetch(store, artifact, source, patience);
                 answered(source);
@@ -99,23 +117,42 @@ final class ArtifactSources {
                             store.size(artifact.digest()).orElse(0L), source);
                     return true;
                 }
+                lacking.add(source);
             } catch (ExecutionException e) {
                 failed(artifact, source, e);
             } catch (TimeoutException e) {
                 away.add(source);
+                if (store.isOnDisk(artifact.digest())) {
+                    return true;
+                }
                 boolean brief = patience.brief;
                 if (brief) {
                     late.add(source);
                     waiting.add(source);
                 }
                 LOG.warn("less than {} bytes of artifact {} came from {} in {} s; trying the next region", LEAST,
-                        artifact.digest(), source, (brief ? beginning : timeout).toSeconds());
+                        artifact.digest(), source, patience.waited().toSeconds());
             } catch (IOException | ArtifactFailure e) {
                 LOG.warn("artifact {} cannot be fetched from {}: {}; trying the next region", artifact.digest(), source,
                         e.getMessage());
             }
         }
         return false;
+    }
+
+    private boolean has(URI source, Sha256 digest) throws InterruptedException {
+        try {
+            return Http.send(client,
+                    sources.request(source.resolve("/v1/artifacts/" + digest)).HEAD().timeout(beginning).build(),
+                    HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Another way to the artifact than the source that is waited for. */
+    private interface Alternative {
+        boolean exists() throws InterruptedException;
     }
 
     /** Sources that are away come last: each file would wait for a silent one anew. */
@@ -200,15 +237,21 @@ final class ArtifactSources {
         private final long began = nanos.getAsLong();
         private final AtomicLong came = new AtomicLong();
         private final Runnable idle;
+        private final Alternative alternative;
         private volatile boolean silent = true;
         private volatile long until;
         private volatile boolean brief;
 
         /** @param brief whether the answer must begin in the time for connecting: an open connection does not tell that its other end is gone */
-        Patience(boolean brief, Runnable idle) {
+        Patience(boolean brief, Runnable idle, Alternative alternative) {
+            this.alternative = alternative;
             this.idle = idle;
             this.brief = brief;
             this.until = began + (brief ? beginning : timeout).toNanos();
+        }
+
+        Duration waited() {
+            return silent ? Duration.ofNanos(nanos.getAsLong() - began) : timeout;
         }
 
         void begun() {
@@ -229,7 +272,7 @@ final class ArtifactSources {
                 try {
                     return answer.get(Math.min(until - nanos.getAsLong(), beginning.toNanos()), TimeUnit.NANOSECONDS);
                 } catch (TimeoutException e) {
-                    if (until - nanos.getAsLong() <= 0) {
+                    if (until - nanos.getAsLong() <= 0 || (silent && alternative.exists())) {
                         throw e;
                     }
                     if (silent) {

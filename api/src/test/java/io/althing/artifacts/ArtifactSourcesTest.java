@@ -234,4 +234,17 @@ class ArtifactSourcesTest {
             return next == null ? 0 : 1 + newConnections(server);
         }
     }
+
+    @Test
+    @Timeout(20)
+    void a_hanging_source_is_left_once_another_one_has_got_the_file(@TempDir Path data) throws Exception {
+        var uploaded = new AtomicBoolean();
+        assertThat(fetches(data, Duration.ofDays(1), exchange -> {
+            if (uploaded.get() && exchange.getRequestMethod().equals("GET")) {
+                give(exchange);
+            } else {
+                exchange.sendResponseHeaders(uploaded.get() ? 200 : 404, -1);
+            }
+        }, exchange -> uploaded.set(true))).isTrue();
+    }
 }
