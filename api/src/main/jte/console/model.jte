@@ -19,8 +19,7 @@
 <div class="actions"><button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/rollback" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().words()}" disabled="${!page.recall().allowed()}">Emergency rollback</button>
 @if(page.isServed())<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/stop" data-field="reason" data-required data-body="${page.recall().body()}" data-what="${page.recall().stopWords()}" disabled="${!page.recall().allowed()}">Stop serving</button>@endif</div>
 @if(!page.inOneRegion().isEmpty())<details id="one-region"><summary>Roll back or stop in one region</summary>
-@for(var row : page.inOneRegion())<div class="actions">@for(var button : row)<button type="button" class="stop" data-post="/v1/models/${page.model().name().value()}/${button.verb()}" data-field="reason" data-required data-body="${button.body()}" data-what="${button.words()}">${button.name()}</button>@endfor
-</div>@endfor</details>@endif
+@for(var row : page.inOneRegion())@template.console.regionButtons(model = page.model().name().value(), buttons = row)@endfor</details>@endif
 @if(!page.recall().allowed())<p class="note">A rollout, a rollback or a stop needs the role operator for this model@if(page.segments().held().isPresent()) and its main model@endif in at least one region.</p>@endif
 <div>@for(var served : page.servedVersions())<p><a href="${versions}${served.value()}">Version ${served.value()}</a> serves in ${String.join(", ", page.where(served))}</p>@endfor
 @for(var rollout : page.open())<p><a href="/console/rollouts/${rollout.id().value()}">The rollout of ${rollout.version().value()}</a>: ${io.althing.page.Words.of(rollout.state())}</p>@endfor

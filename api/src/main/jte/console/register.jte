@@ -4,7 +4,7 @@
 !{var model = page.model().value();}
 @template.console.layout(layout = page.layout(), content = @`
 <h1>New version of <a href="/console/models/${model}">${model}</a></h1>
-@if(!page.layout().registers())<p>Registering a version needs the role operator for ${model}. An administrator gives a token with it: <code>althing token issue YOU --role operator</code></p>@else
+@if(!page.layout().registers())<p>Registering a version needs the role operator for ${page.layout().modelNames()}. An administrator gives a token with it: <code>althing token issue YOU --role operator</code></p>@else
 <section><form id="register" class="form" autocomplete="off" data-model="${model}" data-program="${Assets.address("files.js")}" data-served="${page.served().map(version -> version.version().value()).orElse("")}" data-schema="${page.servedSchema()}">
 <label>Version <input name="version" required maxlength="64" autofocus></label>
 <label>Model file, and any files of its weights <input type="file" name="files" multiple required></label>

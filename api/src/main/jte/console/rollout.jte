@@ -19,6 +19,8 @@
 @elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().words(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>
 @elseif(page.reach() == RolloutPage.Reach.MAY_RETURN && page.recall().get().regions().isEmpty())<button type="button" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().quarantineWords(rollout.version())}" disabled="${!page.recall().get().allowed()}">Quarantine</button>@endif
 </div>
+@if(!page.exits().isEmpty())<details id="one-region"><summary>Take one region out</summary>
+@template.console.regionButtons(model = rollout.model().value(), buttons = page.exits())</details>@endif
 @if(page.recall().isPresent() && page.reach() != RolloutPage.Reach.SERVED)<p class="note">No region is to serve ${rollout.version().value()} now.@if(!page.recall().get().stopped()) To roll back what is served (${page.recall().get().servedNames()}), open <a href="/console/models/${rollout.model().value()}">the model's page</a>.@endif</p>@endif
 @for(String words : page.whoMay())<p class="note">${words}</p>@endfor
 @if(!page.whoMay().isEmpty())<p class="note">To act with another token, sign in with it. A cluster of <code>althing up</code> has one for each role in its <code>tokens.json</code>.</p>@endif

@@ -89,7 +89,7 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
                                     ? Optional.of(rejected.rejection().detail())
                                     : Optional.empty();
                     boolean counted = refusal.isEmpty() && proposal.command() instanceof CatalogCommand.DeleteModel;
-                    return new EditPage(layout.about(name), wanted.act(), model, version, refusal,
+                    return new EditPage(layout.about(state, name), wanted.act(), model, version, refusal,
                             state.all(Table.ALIASES, name + "/").stream()
                                     .filter(alias -> wanted.version().map(alias.version()::equals).orElse(true))
                                     .map(alias -> alias.name().value()).toList(),

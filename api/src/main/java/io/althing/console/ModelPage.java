@@ -84,7 +84,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
         Recall recall = Recall.of(state, name, layout);
         return ModelEntry.find(state, name)
-                .map(model -> new ModelPage(layout.about(name), recall,
+                .map(model -> new ModelPage(layout.about(state, name), recall,
                         RegionButton.of(new Preview(state, layout.actor()), name, recall),
                         RegionChoice.of(state, name, layout), model, open(state, name),
                         state.all(Table.ALIASES, name + "/").stream().map(alias -> Pointer.of(state, alias)).toList(),

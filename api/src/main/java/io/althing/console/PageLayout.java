@@ -5,10 +5,14 @@ import io.althing.registry.Actor;
 import io.althing.registry.Freeze;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.store.StoreStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * What every page shows around its own matter.
@@ -18,37 +22,42 @@ import java.util.Optional;
  * @param region whose node made it
  * @param silent how long this region has not heard the others; empty if it does
  * @param whole false for the content alone
- * @param model the model that the page is about, if any
+ * @param models the model that the page is about, if any, and the main model of a segment
  */
 public record PageLayout(String title, String section, Region region, Actor actor, Optional<Duration> silent,
-        boolean whole, Optional<ModelName> model) {
+        boolean whole, List<ModelName> models) {
     private static final Duration USUAL = Duration.ofSeconds(5);
+
+    public PageLayout {
+        models = List.copyOf(models);
+    }
 
     static PageLayout of(String title, String section, Region region, Actor actor, StoreStatus status) {
         return new PageLayout(title, section, region, actor, Optional.of(status.leaderSilence())
-                .filter(silence -> status.leader().isEmpty() || silence.compareTo(USUAL) > 0), true, Optional.empty());
+                .filter(silence -> status.leader().isEmpty() || silence.compareTo(USUAL) > 0), true, List.of());
     }
 
     /** A copy around a whole page, or around nothing. */
     PageLayout with(boolean aWholePage) {
-        return new PageLayout(title, section, region, actor, silent, aWholePage, model);
+        return new PageLayout(title, section, region, actor, silent, aWholePage, models);
     }
 
     /** A copy for a page about the model. */
-    PageLayout about(ModelName name) {
-        return new PageLayout(title, section, region, actor, silent, whole, Optional.of(name));
+    PageLayout about(RegistryState state, ModelName name) {
+        return new PageLayout(title, section, region, actor, silent, whole,
+                List.of(name, Segment.mainModel(state, name)));
     }
 
     /** Whether the reader may change what all regions serve of the page's model. */
     public boolean operates() {
-        return has(Actor.Role.OPERATOR) && actor.limits().stream()
-                .allMatch(limits -> limits.regions().isEmpty() && model.filter(limits::include).isPresent());
+        return registers()
+                && actor.limits().stream().allMatch(limits -> limits.regions().isEmpty() && !models.isEmpty());
     }
 
     /** Whether the reader may create models, or add versions to the page's model. */
     public boolean registers() {
         return has(Actor.Role.OPERATOR)
-                && actor.limits().stream().allMatch(limits -> model.map(limits::include).orElse(true));
+                && actor.limits().stream().allMatch(limits -> models.stream().allMatch(limits::include));
     }
 
     /** Whether the reader may lift the freeze. */
@@ -58,10 +67,10 @@ public record PageLayout(String title, String section, Region region, Actor acto
                         .allMatch(limits -> limits.contain(new Actor.Limits(freeze.models(), freeze.regions())));
     }
 
-    /** Whether the reader's roles hold for the rollout's model and regions, and for a segment's main model. */
-    boolean reaches(Rollout rollout, Optional<ModelName> main) {
-        return actor.limits().stream().allMatch(limits -> limits.include(rollout.model())
-                && limits.include(rollout.scope()) && main.map(limits::include).orElse(true));
+    /** Whether the reader's roles hold for the page's models in the rollout's regions. */
+    boolean reaches(Rollout rollout) {
+        return actor.limits().stream()
+                .allMatch(limits -> models.stream().allMatch(limits::include) && limits.include(rollout.scope()));
     }
 
     boolean has(Actor.Role role) {
@@ -71,5 +80,10 @@ public record PageLayout(String title, String section, Region region, Actor acto
     /** What the reader may do, for the corner of the page. */
     public String roles() {
         return actor.roles().isEmpty() ? "viewer" : String.join(", ", actor.roles().stream().map(Words::of).toList());
+    }
+
+    /** The models for which a role must hold. */
+    public String modelNames() {
+        return models.stream().distinct().map(ModelName::value).collect(Collectors.joining(" and its main model "));
     }
 }

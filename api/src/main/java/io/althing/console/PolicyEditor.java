@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.Actor;
 import io.althing.registry.GitCommit;
 import io.althing.registry.GlobalPolicyFile;
@@ -8,6 +9,7 @@ import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,7 +19,18 @@ import java.util.Optional;
  * @param digest of the text; empty if no file was proposed yet
  */
 public record PolicyEditor(PageLayout layout, Optional<Region> region, String text, String digest,
-        Optional<GitCommit> commit) {
+        Optional<GitCommit> commit, List<String> faultyFiles) {
+
+    public PolicyEditor {
+        faultyFiles = List.copyOf(faultyFiles);
+    }
+
+    /** A copy that tells of files which the region's agents cannot propose. */
+    PolicyEditor with(List<JsonNode> agents) {
+        return new PolicyEditor(layout, region, text, digest, commit, AgentNews.faultyFiles(agents.stream()
+                .filter(agent -> region.map(Region::value).filter(agent.path("region").asText()::equals).isPresent())
+                .toList()));
+    }
     static Optional<PolicyEditor> of(RegistryState state, Optional<Region> region, PageLayout layout) {
         if (region.isPresent() && state.get(Table.REGIONS, region.get().value()).isEmpty()) {
             return Optional.empty();
@@ -28,7 +41,7 @@ public record PolicyEditor(PageLayout layout, Optional<Region> region, String te
                 : state.get(Table.GLOBAL_POLICIES, Table.ONLY).flatMap(GlobalPolicyFile::commit);
         return Optional.of(new PolicyEditor(layout, region,
                 file.map(digest -> PoliciesPage.text(state, digest)).orElseGet(() -> first(state, region)),
-                file.map(Sha256::value).orElse(""), commit));
+                file.map(Sha256::value).orElse(""), commit, List.of()));
     }
 
     /** The digest of the text that was proposed last. */

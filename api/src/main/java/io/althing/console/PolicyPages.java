@@ -14,7 +14,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** The pages about policies: the present files, the history of sets, a comparison, and the editor with its check. */
 final class PolicyPages {
@@ -54,7 +53,7 @@ final class PolicyPages {
             Optional<Region> region = parameter(context, "region")
                     .map(name -> Problems.parse("region", name, Region::new));
             return new Draft<>("policyEditor", "Edit a policy", "policies",
-                    (state, layout) -> PolicyEditor.of(state, region, layout), UnaryOperator.identity());
+                    (state, layout) -> PolicyEditor.of(state, region, layout), page -> page.with(agents.everywhere()));
         });
         routes.plain(HttpMethod.POST, "/console/policies/check", MOST_BYTES, this::check);
     }

@@ -97,6 +97,7 @@ record Preview(RegistryState state, Actor reader) {
                         + ": "
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
                         + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted, "")
+                        + leaving(accepted, regions)
                         + broken(model, accepted);
             }
         };
@@ -105,8 +106,16 @@ record Preview(RegistryState state, Actor reader) {
     /** The rollouts that a stop in these regions would end in all of theirs, and the models that would lose a component. */
     String stop(ModelName model, List<Region> regions) {
         return outcome(new Command.StopServing(model, regions, REASON)) instanceof Outcome.Accepted accepted
-                ? (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions")) + broken(model, accepted)
+                ? (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions")) + leaving(accepted, regions)
+                        + broken(model, accepted)
                 : "";
+    }
+
+    /** The regions that leave a rollout although the request does not name them. */
+    private static String leaving(Outcome.Accepted accepted, List<Region> asked) {
+        return events(accepted, Event.RegionRolledBack.class)
+                .filter(left -> !asked.isEmpty() && !asked.contains(left.region()))
+                .map(left -> " " + left.region() + " leaves the rollout too.").distinct().collect(Collectors.joining());
     }
 
     private String broken(ModelName model, Outcome.Accepted accepted) {

@@ -20,7 +20,7 @@ public record RegisterPage(PageLayout layout, ModelName model, Optional<ModelVer
     private static final RecordJson JSON = new RecordJson();
 
     static Optional<RegisterPage> of(RegistryState state, ModelName name, PageLayout layout) {
-        return state.get(Table.MODELS, name.value()).map(model -> new RegisterPage(layout.about(name), name,
+        return state.get(Table.MODELS, name.value()).map(model -> new RegisterPage(layout.about(state, name), name,
                 state.all(Table.TARGETS, name + "/").stream()
                         .flatMap(target -> Difference.toBeReplaced(state, target).stream())
                         .flatMap(version -> state.get(Table.VERSIONS, Table.key(name, version)).stream())

@@ -11,7 +11,6 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
-import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -38,7 +37,8 @@ import java.util.stream.Stream;
  * @param onAbort what an abort by the reader would change
  * @param onStart the freezes, and what its beginning would end of the rollout before
  */
-public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reach, Journey journey, boolean approvable,
+public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<RegionButton> exits, Reach reach,
+        Journey journey, boolean approvable,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onReject,
         String onStart,
         List<Figures> figures, List<Ballot> ballots,
@@ -47,6 +47,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
     private static final String WITHOUT_EVIDENCE = "{\"withoutEvidence\":true}";
 
     public RolloutPage {
+        exits = List.copyOf(exits);
         waivable = List.copyOf(waivable);
         replaced = List.copyOf(replaced);
         approvers = List.copyOf(approvers);
@@ -121,7 +122,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
     }
 
     private boolean may(Actor.Role role) {
-        return layout.has(role) && layout.reaches(journey.rollout(), recall.flatMap(Recall::main));
+        return layout.has(role) && layout.reaches(journey.rollout());
     }
 
     /** Who may press the buttons that the reader may not. */
@@ -190,15 +191,21 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
     public record Action(String name, String path, boolean allowed, String field, String body, String style) {}
 
     static Optional<RolloutPage> of(RegistryState state, RolloutId id, PageLayout layout) {
+        return state.get(Table.ROLLOUTS, id.value())
+                .map(rollout -> of(state, rollout, layout.about(state, rollout.model())));
+    }
+
+    private static RolloutPage of(RegistryState state, Rollout rollout, PageLayout layout) {
         Clock now = StepGates.clock(state, Instant.now());
         var preview = new Preview(state, layout.actor());
-        return state.get(Table.ROLLOUTS, id.value()).map(rollout -> new RolloutPage(layout.about(rollout.model()),
-                state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
-                        .map(version -> Recall.of(state, rollout.model(), layout).with(preview, rollout.model(),
-                                rollout.version())),
+        Optional<Recall> recall = state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                .map(version -> Recall.of(state, rollout.model(), layout).with(preview, rollout.model(),
+                        rollout.version()));
+        return new RolloutPage(layout, recall,
+                recall.map(own -> RegionButton.exits(preview, rollout, own)).orElse(List.of()),
                 Reach.of(state, rollout), Journey.of(state, rollout, now),
                 rollout.state() == Rollout.State.AWAITING_APPROVAL
-                        && layout.reaches(rollout, Segment.heldBy(state, rollout.model()).map(Segment::model))
+                        && layout.reaches(rollout)
                         && Approvals.wanted(state, rollout).stream().anyMatch(layout.actor()::has)
                         && Stream.concat(rollout.requesters().stream(),
                                 rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
@@ -208,7 +215,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
                 preview.abort(rollout), preview.reject(rollout), preview.nextRollout(rollout.model(), rollout.scope()),
                 List.of(),
                 ballots(state, rollout, List.of()),
-                Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of()));
+                Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());
     }
 
     /** The state names only the last vote; the story has those before it. */
@@ -219,7 +226,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, Reach reac
     }
 
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
-        return new RolloutPage(layout, recall, reach, journey, approvable, approvers, promotion, waivable, onAbort,
+        return new RolloutPage(layout, recall, exits, reach, journey, approvable, approvers, promotion, waivable,
+                onAbort,
                 onReject,
                 onStart, live,
                 votes, difference, replaced, traffic, happened);

@@ -174,9 +174,16 @@ let pressed;
 let sent = {};
 let shownEnds;
 
+// The page has stood still since the dialog before this one was opened.
+async function renewPreview({post, body}, request) {
+  const now = await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, PATIENCE);
+  if (now && sent === request) dialog.querySelector('#ask-what').textContent = now.what;
+}
+
 function ask(button) {
   pressed = button;
   sent = {};
+  if (dialog.open) renewPreview(button.dataset, sent);
   dialog.querySelector('#ask-title').textContent = button.textContent;
   dialog.querySelector('#ask-what').textContent = button.dataset.what ?? '';
   dialog.querySelector('#ask-ok').textContent = button.textContent;
@@ -329,6 +336,13 @@ async function unseenFailure({dataset: {post}}) {
 // one at a time, since each writes the same list
 let verification = Promise.resolve();
 
+// Leaving the page would drop a change that has not reached the node.
+function staying(work) {
+  const stay = leaving => leaving.preventDefault();
+  addEventListener('beforeunload', stay);
+  return work.finally(() => removeEventListener('beforeunload', stay));
+}
+
 async function send() {
   const fault = dialog.querySelector('#ask-fault');
   const {field, post, seen, method = 'POST'} = pressed.dataset;
@@ -343,7 +357,7 @@ async function send() {
   lock(true);
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = (await Promise.all([unseenQuarantine, unseenReplacement, unseenStop, unseenEnd, unseenLoss, unseenVersion, unseenRegions, unseenFailure].map(check => check(pressed, body)))).filter(Boolean).join(' ');
+  const news = (await staying(Promise.all([unseenQuarantine, unseenReplacement, unseenStop, unseenEnd, unseenLoss, unseenVersion, unseenRegions, unseenFailure].map(check => check(pressed, body))))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
   if ((starts || /\/(lift-quarantine|approve|promote|resume|stage)$/.test(post)) && (!dialog.open || sent !== request)) return;
   if (news) {
@@ -359,9 +373,9 @@ async function send() {
     return;
   }
   const slow = setTimeout(() => { if (sent === request) fault.textContent = 'Sent; this node has not answered yet'; }, 3000);
-  const answer = await fetch(post, {
+  const answer = await staying(fetch(post, {
     method, headers: {'Content-Type': 'application/json', 'X-Requested-With': 'console', 'Idempotency-Key': request.key, 'If-Match': seen ? `"${seen}"` : '*'}, body, signal: AbortSignal.timeout(15_000),
-  }).catch(() => undefined);
+  })).catch(() => undefined);
   clearTimeout(slow);
   if (sent === request) fault.textContent = '';
   // a proxy's login page comes with 200, too

@@ -32,7 +32,7 @@ class AgentNewsTest {
     }
 
     private Overview overview(List<JsonNode> agents) {
-        var layout = new PageLayout("Overview", "", Town.US, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Overview", "", Town.US, Town.OPERATOR, Optional.empty(), true, List.of());
         return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts()).with(agents, List.of());
     }
 

@@ -51,7 +51,7 @@ class BusyOverviewTest {
                 return town.state().range(table, prefix, after, limit);
             }
         };
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
         var past = new PastRollouts();
         for (int look = 0; look < 3; look++) {
             assertThat(Overview.of(counted, Optional.empty(), layout, past).rollouts()).hasSize(2);

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -103,6 +104,9 @@ final class Chromium implements AutoCloseable {
             JsonNode json = JSON.readTree(message);
             if (json.has("id")) {
                 waiting.remove(json.path("id").asInt()).complete(json);
+            } else if (json.at("/params/type").asText().equals("beforeunload")) {
+                Thread.startVirtualThread(
+                        new FutureTask<>(() -> ask("Page.handleJavaScriptDialog", Map.of("accept", true))));
             } else if (json.path("method").asText().equals("Runtime.exceptionThrown")
                     || (json.path("method").asText().equals("Log.entryAdded")
                             && json.at("/params/entry/level").asText().equals("error"))) {

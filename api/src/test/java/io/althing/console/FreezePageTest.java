@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class FreezePageTest extends OverviewSetUp {
     private String formFor(Actor reader) {
         return Page.of("console/freeze.jte", FreezePage.of(town.state(),
-                new PageLayout("Freeze", "", Town.AP, reader, Optional.empty(), false, Optional.empty())));
+                new PageLayout("Freeze", "", Town.AP, reader, Optional.empty(), false, List.of())));
     }
 
     @Test

@@ -27,7 +27,7 @@ class ModelPageTest {
     private final Town town = Town.serving();
 
     private ModelPage page() {
-        var layout = new PageLayout("Model", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Model", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
         return ModelPage.of(town.state(), Town.DIGITS, layout).orElseThrow();
     }
 

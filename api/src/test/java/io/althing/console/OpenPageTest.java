@@ -134,4 +134,16 @@ class OpenPageTest {
             assertThat(operator.get("/console/models/digits/versions/v1").body()).contains("champion");
         }
     }
+
+    @Test
+    void the_editor_says_that_its_region_has_a_faulty_file_on_disk(@TempDir Path data) {
+        try (TestRegion region = TestRegion.start(data)) {
+            region.as(Town.agent(Town.EU)).put("/v1/regions/eu-west/agent", "{\"policyFaults\": [\"policy.yaml:55\"]}");
+            Ask browser = region.as(Town.OPERATOR);
+
+            assertThat(browser.get("/console/policies/edit?region=eu-west").body()).contains("policy.yaml:55",
+                    "loses its changes");
+            assertThat(browser.get("/console/policies/edit?region=us-east").body()).doesNotContain("policy.yaml:55");
+        }
+    }
 }

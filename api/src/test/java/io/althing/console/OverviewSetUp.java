@@ -10,7 +10,7 @@ abstract class OverviewSetUp {
     Town town = Town.serving();
     final PastRollouts past = new PastRollouts();
     final PageLayout layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
-            Optional.empty());
+            List.of());
 
     Overview overview() {
         return Overview.of(town.state(), Optional.empty(), layout, past);

@@ -75,7 +75,7 @@ class OverviewTest extends OverviewSetUp {
 
     @Test
     void a_region_whose_policy_file_does_not_count_says_why() throws IOException {
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
         JsonNode agent = JsonMapper.builder().build().readTree("""
                 {"region": "eu-west", "link": {"up": true}, "policyFaults": ["p.yaml: too large", "another"]}""");
         assertThat(Overview.of(town.state(), Optional.empty(), layout, past).with(List.of(agent), List.of()).lanes())
@@ -362,7 +362,7 @@ class OverviewTest extends OverviewSetUp {
     }
 
     private List<String> health(JsonNode... agents) {
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
         return Overview.of(town.state(), Optional.empty(), layout, past).with(List.of(agents), List.of()).lanes()
                 .stream()
                 .map(Overview.Lane::health).toList();

@@ -36,7 +36,7 @@ class PastRolloutsTest {
     }
 
     private static Overview overview(Town town) {
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
         return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts());
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** What pages and dialogs say while the rollout before still monitors its version or watches its users. */
 class PreviewTest {
     private static final PageLayout FRAME = new PageLayout("Rollout", "overview", Town.AP, Town.OPERATOR,
-            Optional.empty(), true, Optional.empty());
+            Optional.empty(), true, List.of());
 
     private final Town town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)),
             global -> global);
@@ -165,5 +165,27 @@ class PreviewTest {
                 .allSatisfy(words -> assertThat(words).contains("the served model ranker"));
         assertThat(preview.stop(DIGITS, List.of(Town.EU)) + preview.nextRollout(DIGITS, List.of(Town.EU)))
                 .doesNotContain("ranker");
+    }
+
+    @Test
+    void a_region_can_be_taken_out_before_it_begins_and_those_that_leave_with_one_are_named() {
+        Town waves = Town.serving(policy -> policy.region().equals(Town.EU)
+                ? policy.with(new RegionPolicy.Gates(1, 60_000, List.of(Town.AP)))
+                : policy, global -> global);
+        RolloutId id = waves.rollout(Town.V2);
+        waves.advance(id, Town.AP);
+        List<RegionButton> exits = RolloutPage.of(waves.state(), id, FRAME).orElseThrow().exits();
+
+        assertThat(exits).extracting(RegionButton::name).containsExactly("Take ap-south out", "Take eu-west out",
+                "Take us-east out");
+        assertThat(exits.get(0).words()).contains("eu-west leaves the rollout too");
+        assertThat(exits.get(1).words()).contains("no region changes what it serves").doesNotContain("leaves");
+        assertThat(exits.get(1).body()).isEqualTo("{\"version\":\"v2\",\"regions\":[\"eu-west\"]}");
+    }
+
+    @Test
+    void a_region_can_be_taken_out_of_a_request() {
+        assertThat(RolloutPage.of(town.state(), town.requests(Town.V2), FRAME).orElseThrow().exits()).hasSize(3)
+                .allSatisfy(exit -> assertThat(exit.words()).doesNotContain("refused", "ends"));
     }
 }

@@ -388,4 +388,12 @@ class RollbackDialogTest {
         confirmUntil(ANSWERED);
         assertThat(browser.text()).contains("By now digits is not served in ap-south, eu-west");
     }
+
+    @Test
+    void the_browser_asks_before_the_page_is_left_with_an_unsent_rollback() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        String mayLeave = "dispatchEvent(new Event('beforeunload', {cancelable: true}))";
+        assertThat(browser.value(CONFIRM + ";" + mayLeave).asBoolean()).isFalse();
+        browser.await(mayLeave);
+    }
 }

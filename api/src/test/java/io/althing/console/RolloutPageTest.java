@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class RolloutPageTest {
     private static final PageLayout FRAME = new PageLayout("Rollout", "overview", Town.AP, Town.OPERATOR,
             Optional.empty(), true,
-            Optional.empty());
+            List.of());
 
     private static List<String> buttons(Actor.Role wanted, Actor reader) {
         Town town = Town.serving(1);
@@ -36,7 +36,7 @@ class RolloutPageTest {
     }
 
     private static List<String> buttons(Town town, RolloutId rollout, Actor reader) {
-        var layout = new PageLayout("Rollout", "overview", Town.AP, reader, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Rollout", "overview", Town.AP, reader, Optional.empty(), true, List.of());
         return RolloutPage.of(town.state(), rollout, layout).orElseThrow().actions().stream()
                 .filter(RolloutPage.Action::allowed).map(RolloutPage.Action::name).toList();
     }

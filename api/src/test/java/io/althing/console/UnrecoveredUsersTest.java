@@ -31,7 +31,7 @@ class UnrecoveredUsersTest {
     }
 
     private List<String> unrecovered() {
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, Optional.empty());
+        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
         return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts()).needs().stream()
                 .map(Overview.Need::words).filter(words -> words.contains("did not recover")).toList();
     }
