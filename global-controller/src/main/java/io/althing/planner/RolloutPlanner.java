@@ -71,7 +71,9 @@ public final class RolloutPlanner {
         draft.clock |= !state.range(Table.DEADLINES, "", Optional.empty(), 1).isEmpty();
         List<Region> awaited = Silence.awaited(state);
         draft.clock |= !awaited.isEmpty();
-        Stream.concat(awaited.stream().filter(region -> Silence.tooLong(state, region)),
+        Stream.concat(
+                awaited.stream()
+                        .filter(region -> Silence.tooLong(state, region) && Silence.needed(state).contains(region)),
                 Regions.departing(state).stream()).distinct()
                 .forEach(region -> draft.offer(new Plan.Due("give-up/" + region, new Command.GiveUpRegion(region))));
         for (ActiveRollout active : state.all(Table.ACTIVE_ROLLOUTS, "")) {

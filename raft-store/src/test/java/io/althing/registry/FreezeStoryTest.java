@@ -8,6 +8,7 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.rules.Silence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -165,5 +166,30 @@ class FreezeStoryTest {
         IntStream.range(0, 60).forEach(i -> town.asks(limited, Optional.empty(), freeze(List.of(EU), "digits")));
         assertThat(town.refused(limited, freeze(List.of(EU), "digits")).detail()).contains("there are 50 freezes");
         frozen(List.of());
+    }
+
+    @Test
+    void a_region_that_has_not_begun_may_be_silent_until_its_freeze_ends() {
+        FreezeId freeze = frozen(List.of(EU));
+        RolloutId id = town.rollout(V2, EU);
+        town.passes(600_000);
+
+        assertThat(town.refused(Town.CONTROLLER, new Command.GiveUpRegion(EU)).detail())
+                .contains("no rollout has waited");
+        assertThat(Silence.warning(town.state(), EU).orElseThrow()).endsWith("not during its freeze");
+        town.does(OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
+        town.does(Town.CONTROLLER, new Command.GiveUpRegion(EU));
+        assertThat(town.part(id, EU).why()).contains("silent");
+    }
+
+    @Test
+    void a_silent_region_loses_its_canary_during_a_freeze_too() {
+        RolloutId id = town.rollout(V2, AP);
+        town.advance(id, AP);
+        frozen(List.of());
+        town.passes(600_000);
+
+        town.does(Town.CONTROLLER, new Command.GiveUpRegion(AP));
+        assertThat(town.part(id, AP).why()).contains("silent");
     }
 }

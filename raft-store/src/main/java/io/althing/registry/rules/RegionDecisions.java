@@ -114,7 +114,7 @@ final class RegionDecisions {
 
     /** The last region that is present only leaves its rollouts: a quorum of no regions could decide nothing. */
     private static Outcome giveUp(DecisionContext context, Region region) {
-        if (!Silence.tooLong(context.state(), region) || !Silence.awaited(context.state()).contains(region)) {
+        if (!Silence.tooLong(context.state(), region) || !Silence.needed(context.state()).contains(region)) {
             return DecisionContext.notNow("not-silent", "no rollout has waited too long for " + region);
         }
         String silent = " was silent for " + PolicyRanges.duration(Silence.limit(context.state()));

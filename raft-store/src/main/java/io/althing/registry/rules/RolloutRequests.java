@@ -227,7 +227,9 @@ final class RolloutRequests {
                 && !Freeze.active(context.state(), context.at().time()).isEmpty()) {
             remedy += ". Frozen ones count until their freeze ends; to make room: althing rollout abort ID --reason TEXT"
                     + (context.follows(FeatureLevel.PROMOTED_REGIONS)
-                            ? ". If regions have promoted it and should keep it, instead: althing rollback MODEL VERSION --regions FROZEN --reason TEXT"
+                            ? ". If regions have promoted it and should keep it, instead: althing rollback MODEL VERSION --regions "
+                                    + (context.follows(FeatureLevel.FROZEN_SILENCE) ? "ALL_OTHERS" : "FROZEN")
+                                    + " --reason TEXT"
                             : "");
         }
         return running < most

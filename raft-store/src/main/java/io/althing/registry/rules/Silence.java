@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Heartbeat;
 import io.althing.registry.PolicyRanges;
@@ -9,8 +10,10 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Which regions have been silent for too long. Agents send heartbeats as agreed time passes, and it passes only while something waits, so an idle
@@ -25,6 +28,17 @@ public final class Silence {
 
     /** The regions that have something left to do in a rollout that is not paused. */
     public static List<Region> awaited(RegistryState state) {
+        return awaited(state, (rollout, part) -> true);
+    }
+
+    /** Those of them that would not wait for a freeze anyway. One with a canary is always among them, since nobody else judges it. */
+    public static List<Region> needed(RegistryState state) {
+        Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
+        return awaited(state, (rollout, part) -> FeatureLevel.agreed(state) < FeatureLevel.FROZEN_SILENCE
+                || part.phase() != RegionRollout.Phase.WAITING || Freezes.holding(state, rollout, part, now).isEmpty());
+    }
+
+    private static List<Region> awaited(RegistryState state, BiPredicate<Rollout, RegionRollout> counts) {
         if (FeatureLevel.agreed(state) < FeatureLevel.REGIONS) {
             return List.of();
         }
@@ -32,7 +46,8 @@ public final class Silence {
                 .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()).stream())
                 .filter(r -> r.state() == Rollout.State.RUNNING || r.state() == Rollout.State.MONITORING)
                 .flatMap(r -> Rollbacks.parts(state, r).stream()
-                        .filter(p -> Departure.unfinished(state, r, p) && !Departure.excused(state, p)))
+                        .filter(p -> Departure.unfinished(state, r, p) && !Departure.excused(state, p)
+                                && counts.test(r, p)))
                 .map(RegionRollout::region).distinct().sorted().toList();
     }
 
@@ -56,7 +71,10 @@ public final class Silence {
         return FeatureLevel.agreed(state) < FeatureLevel.REGIONS || silent < limit(state) / 2
                 ? Optional.empty()
                 : Optional.of(region + " has been silent for " + silent / 1000 + " s; rollouts go on without it after "
-                        + PolicyRanges.duration(limit(state)));
+                        + PolicyRanges.duration(limit(state))
+                        + (awaited(state).contains(region) && !needed(state).contains(region)
+                                ? ", but not during its freeze"
+                                : ""));
     }
 
     static long limit(RegistryState state) {

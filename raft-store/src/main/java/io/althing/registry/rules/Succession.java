@@ -160,7 +160,9 @@ final class Succession {
 
     private static String lossByAbort(RegistryState state, Rollout rollout) {
         List<RegionRollout> parts = Rollbacks.parts(state, rollout);
-        String promoted = names(parts.stream().filter(RegionRollout::full));
+        String promoted = names(parts.stream().filter(RegionRollout::full)
+                .filter(part -> FeatureLevel.agreed(state) < FeatureLevel.FROZEN_SILENCE
+                        || !part.previous().equals(Optional.of(rollout.version()))));
         String waiting = names(
                 parts.stream().filter(part -> !part.full() && part.phase() != RegionRollout.Phase.ROLLED_BACK));
         return promoted.isEmpty() || waiting.isEmpty() || rollout.state() == Rollout.State.ROLLING_BACK
