@@ -42,6 +42,7 @@ final class RolloutWatch {
     private final SortedMap<String, Integer> shares = new TreeMap<>();
     /** This rollout's votes; the event of a result names only the vote. */
     private final Set<String> votes = new HashSet<>();
+    private final Set<String> notBegun = new HashSet<>();
     private final LongWaits waits = new LongWaits();
     private final Duration betweenReads;
     private Optional<String> lastSeen = Optional.empty();
@@ -99,6 +100,8 @@ final class RolloutWatch {
                 now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
                 List<String> begun = waits.begun(now.json());
                 if (lastSeen.isEmpty() || ended.isPresent()) {
+                    now.json().path("parts").valueStream().filter(part -> part.path("step").asInt() < 0)
+                            .forEach(part -> notBegun.add(Views.text(part, "region")));
                     showWhole(now, served);
                     begun.stream().filter(LongWaits.RECOVERY::equals).forEach(cluster::progress);
                 } else {
@@ -345,7 +348,7 @@ final class RolloutWatch {
         if (cluster.json()) {
             cluster.writeNext(event.json());
         } else {
-            Narration.of(event).ifPresent(line -> out.println(event.json().path("time").asText() + "  " + line));
+            words(event).ifPresent(line -> out.println(event.json().path("time").asText() + "  " + line));
             share(event).ifPresent(share -> {
                 shares.put(event.data().path("region").asText(), share);
                 if (!event.data().path("gradual").asBoolean()) {
@@ -354,6 +357,16 @@ final class RolloutWatch {
             });
         }
         out.flush();
+    }
+
+    private Optional<String> words(EventStream.Occurred event) {
+        String region = Views.text(event.data(), "region");
+        if (event.type().equals("region-advanced")) {
+            notBegun.remove(region);
+        }
+        return event.type().equals("region-rolled-back") && notBegun.contains(region)
+                ? Optional.of(region + " left before its first step: " + Views.text(event.data(), "why"))
+                : Narration.of(event);
     }
 
     /** The share of users who get the version's answers from now on, if the event changes it. */

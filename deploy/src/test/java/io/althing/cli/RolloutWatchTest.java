@@ -223,4 +223,31 @@ class RolloutWatchTest {
 
         assertThat(said.toString()).contains("was aborted").doesNotContain("broke");
     }
+
+    @Test
+    void a_region_that_never_began_is_not_said_to_have_rolled_back(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ID;
+            String event = """
+                    id: 8.0
+                    data: {"type": "io.althing.region-%s.v1", "data": {"rollout": "%s", "region": "%s", "why": "a slip"}}
+
+                    """;
+            us.answer(EVENTS, 200,
+                    event.formatted("advanced", ID, "us-east") + event.formatted("rolled-back", ID, "us-east")
+                            + event.formatted("rolled-back", ID, "eu-west") + moved("9.0", "aborted"))
+                    .answerOnce(read, 200,
+                            """
+                                    {"rollout": {"state": "running"}, "parts": [{"region": "us-east", "step": -1}, {"region": "eu-west", "step": -1}]}""")
+                    .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var said = new StringWriter();
+
+            Cli.run(said, "rollout", "watch", ID, "--target", file.toString());
+
+            assertThat(said.toString()).contains("eu-west left before its first step: a slip")
+                    .doesNotContain("us-east left");
+        }
+    }
 }
