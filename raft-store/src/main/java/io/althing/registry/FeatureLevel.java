@@ -177,7 +177,7 @@ public final class FeatureLevel {
     /** From this level on, a refusal that advises an abort names the regions that would lose a promoted version. */
     public static final int PROMOTED_REGIONS = 32;
 
-    /** From this level on, a silent region does not become absent for a rollout that a freeze keeps from beginning there. */
+    /** From this level on, a silent region does not become absent for a rollout that is frozen there. */
     public static final int FROZEN_SILENCE = 33;
 
     private static final int OF_BUILD = Math.max(FROZEN_SILENCE, CommandRules.newest(Command.class));

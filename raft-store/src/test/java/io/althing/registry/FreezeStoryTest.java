@@ -183,13 +183,12 @@ class FreezeStoryTest {
     }
 
     @Test
-    void a_silent_region_loses_its_canary_during_a_freeze_too() {
-        RolloutId id = town.rollout(V2, AP);
+    void a_frozen_region_may_be_silent_with_a_canary_too() {
+        RolloutId id = town.rollout(V2, AP, EU);
         town.advance(id, AP);
-        frozen(List.of());
+        frozen(List.of(AP));
         town.passes(600_000);
 
-        town.does(Town.CONTROLLER, new Command.GiveUpRegion(AP));
-        assertThat(town.part(id, AP).why()).contains("silent");
+        assertThat(Silence.needed(town.state())).containsExactly(EU);
     }
 }

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Freeze;
 import io.althing.registry.Heartbeat;
 import io.althing.registry.PolicyRanges;
 import io.althing.registry.PolicyState;
@@ -31,11 +32,12 @@ public final class Silence {
         return awaited(state, (rollout, part) -> true);
     }
 
-    /** Those of them that would not wait for a freeze anyway. One with a canary is always among them, since nobody else judges it. */
+    /** Those of them for which such a rollout is not frozen. */
     public static List<Region> needed(RegistryState state) {
         Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
         return awaited(state, (rollout, part) -> FeatureLevel.agreed(state) < FeatureLevel.FROZEN_SILENCE
-                || part.phase() != RegionRollout.Phase.WAITING || Freezes.holding(state, rollout, part, now).isEmpty());
+                || Freeze.active(state, now).stream()
+                        .noneMatch(freeze -> freeze.holds(state, rollout.model(), part.region())));
     }
 
     private static List<Region> awaited(RegistryState state, BiPredicate<Rollout, RegionRollout> counts) {
