@@ -35,7 +35,7 @@ class Api:
         self._cluster = cluster
         self._patience = patience
         # The region that answered last; it is asked first.
-        self.region: str | None = None
+        self.node: str | None = None
         # The keys of changes that may have taken effect.
         self._unsettled: set[str] = set()
 
@@ -94,8 +94,8 @@ class Api:
             first = not causes
             worth_repeating = False
             self._cluster.follow()
-            for region, api in sorted(self._cluster.apis, key=lambda each: each[0] != self.region):
-                place = f"{region} at {api}"
+            places = [(f"{region} at {api}", api) for region, api in self._cluster.apis]
+            for place, api in sorted(places, key=lambda each: each[0] != self.node):
                 if time.monotonic() < not_before.get(place, 0):
                     worth_repeating = True
                     continue
@@ -115,13 +115,13 @@ class Api:
                     unknown = worth_repeating = True
                     continue
                 if answer.status < 300 and answer.json and (answer.named or not self._in_maintenance(api, answer)):
-                    self.region = region
+                    self.node = place
                     return answer.json
                 by_node = str(answer.json.get("type")).startswith(_PROBLEMS)
                 passing = (answer.status >= 500 or answer.status in _BUSY) and answer.json.get("rule") != "removed-since"
                 # a refused token says nothing of an earlier request with the same key
                 if by_node and not passing and not (unknown and key and answer.status in (401, 403)):
-                    self.region = region
+                    self.node = place
                     raise refusal(answer.json)
                 causes[place] = answer.json["detail"] if by_node else _of_proxy(answer.status)
                 unknown |= answer.status >= 500 and not (by_node and answer.status in _BUSY)

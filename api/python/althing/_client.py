@@ -18,7 +18,7 @@ from . import _examples, _files, _labels, _values, _watch
 from ._api import Api, Key
 from ._cluster import Cluster
 from ._errors import AlreadyExists, AlthingError, InvalidInput, Refused, RolloutFailed, TimedOut, Unavailable
-from ._records import Json, Rollback, Rollout, Version, rollout_of, version_of
+from ._records import Json, Rollback, Rollout, Version, printable, rollout_of, version_of
 
 _POLL_SECONDS = 0.5
 _CONFIRMATION_SECONDS = 300
@@ -114,12 +114,12 @@ class Client:
 
     def _upload(self, file: _files.File) -> str | None:
         self._api.upload(file)
-        return self._api.region
+        return self._api.node
 
     def _gather(self, holders: dict[_files.File, str | None]) -> None:
         """A region that was lost after an upload cannot pass the file on."""
         for file, holder in holders.items():
-            if holder != self._api.region:
+            if holder != self._api.node:
                 try:
                     self._api.upload(file)
                 except AlthingError as error:
@@ -131,7 +131,7 @@ class Client:
         end = time.monotonic() + timeout
         name = f"{version.model} {version.version}"
         trouble = ""
-        supplied = {self._api.region}
+        supplied = {self._api.node}
         while not version.ready:
             if time.monotonic() >= end:
                 raise TimedOut(
@@ -146,8 +146,8 @@ class Client:
                 trouble = ", when a region last answered"
             except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
-            if not version.ready and self._api.region not in supplied:
-                supplied.add(self._api.region)
+            if not version.ready and self._api.node not in supplied:
+                supplied.add(self._api.node)
                 self._gather(holders)
         return version
 
@@ -171,6 +171,11 @@ class Client:
                 for each in self._api.get("/v1/regions")["items"]:
                     if (each.get("absent") or each.get("paused")) and each["region"] not in started["scope"]:
                         warnings.warn(f"{each['region']} is absent or on hold, so rollout {started['id']} leaves it out", stacklevel=2)
+        if started["state"] == "running":
+            with contextlib.suppress(AlthingError):
+                waits = self.rollout(started["id"]).raw["waits"].values()
+                for freeze in sorted({wait["detail"] for wait in waits if wait["rule"] == "frozen"}):
+                    warnings.warn(printable(freeze), stacklevel=2)
         return rollout_of(started)
 
     def rollout(self, rollout: Rollout | str) -> Rollout:
@@ -207,7 +212,7 @@ class Client:
                 if behind and answered >= confirm_by:
                     raise RolloutFailed(f"the rollout succeeded, but its version is not confirmed by {behind[0]}; see `althing region list`", rollout)
             except Unavailable:
-                if self._api.region is None or time.monotonic() - answered >= _OUTAGE_SECONDS:
+                if self._api.node is None or time.monotonic() - answered >= _OUTAGE_SECONDS:
                     raise
                 told = _tell(progress, ["no region answers now; still watching"], told)
             if timeout is not None and time.monotonic() - start >= timeout:
@@ -298,6 +303,7 @@ def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:
 def _lineage(lineage: Mapping[str, Any]) -> Json:
     # subprocess.check_output gives a commit as bytes with a line end
     fields: Json = {name: each.decode(errors="replace") if isinstance(each, bytes) else each for name, each in _given(**lineage).items()}
+    fields = {name: each.value if isinstance(each, Enum) else each for name, each in fields.items()}
     if isinstance(fields.get("code"), str):
         fields["code"] = fields["code"].strip()
     parameters = fields.pop("parameters", {})

@@ -70,8 +70,12 @@ class Rollout:
     def __str__(self) -> str:
         head = f"rollout {self.id}: {self.model} {self.version}: {self.state}" + (f" ({self.why})" if self.why else "")
         lines = [head, *(f"  {region}: {part}" for region, part in self.regions.items())]
-        # reasons are written by other people, and could command a terminal
-        return "\n".join(re.sub(r"[\x00-\x1f\x7f-\x9f]", "?", line) for line in lines)
+        return "\n".join(map(printable, lines))
+
+
+def printable(line: str) -> str:
+    """Reasons are written by other people, and could command a terminal."""
+    return re.sub(r"[\x00-\x1f\x7f-\x9f]", "?", line)
 
 
 def rollout_of(raw: Json) -> Rollout:

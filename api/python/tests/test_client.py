@@ -120,6 +120,17 @@ class RollsBackPartly(BaseHTTPRequestHandler):
     do_GET = do_POST
 
 
+class Frozen(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        rollout = {"id": "R", "model": "pay", "version": "v2", "state": "running", "why": ""}
+        whole = {"rollout": rollout, "waits": {"us-east": {"rule": "frozen", "detail": "frozen for the sale"}}}
+        self.wfile.write(b"HTTP/1.0 200 OK\r\nAlthing-Region: us-east\r\n\r\n")
+        self.wfile.write(json.dumps(whole if self.command == "GET" else rollout).encode())
+
+    do_GET = do_POST
+
+
 class ClientTest(unittest.TestCase):
     def setUp(self):
         self.client = althing.Client()
@@ -185,10 +196,15 @@ class ClientTest(unittest.TestCase):
         with self.assertWarnsRegex(UserWarning, "model stop pay --regions eu-west --reason"):
             self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
 
+    def test_a_start_names_the_freeze_that_holds_it(self):
+        with self.assertWarnsRegex(UserWarning, "frozen for the sale"):
+            self.client_of(self.proxy(Frozen)).start_rollout("pay", "v2", regions=["us-east"])
+
     def test_a_name_may_come_from_an_enum(self):
         names = Enum("Names", {"MODEL": self.model, "VERSION": "e1"}, type=str)
         self.client.create_model(names.MODEL)
-        self.assertEqual("e1", self.client.register(names.MODEL, names.VERSION, CLASSIFIER, examples=EXAMPLES, wait=False).version)
+        version = self.client.register(names.MODEL, names.VERSION, CLASSIFIER, examples=EXAMPLES, lineage={"trainer": names.VERSION}, wait=False)
+        self.assertEqual(("e1", "e1"), (version.version, version.lineage["trainer"]))
 
     def test_examples_that_no_region_can_send_are_refused(self):
         for shape, rows, cause in (([], [1], "scalar input"), ([-1, -1], [[]], "is empty")):

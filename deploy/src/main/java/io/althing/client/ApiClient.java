@@ -142,7 +142,7 @@ public final class ApiClient {
         var unused = CompletableFuture
                 .allOf(IntStream.range(0, places.size()).mapToObj(turn -> CompletableFuture.runAsync(() -> {
                     if (!found.isDone() && hasQuorum(places.get(turn))) {
-                        found.complete(first(places.get(turn).region()));
+                        found.complete(asking(inFront(places.get(turn), places)));
                     }
                 }, CompletableFuture.delayedExecutor(turn * HEAD_START.toMillis(), TimeUnit.MILLISECONDS,
                         Thread::startVirtualThread))).toArray(CompletableFuture<?>[]::new))
