@@ -3,7 +3,7 @@
 @param PoliciesPage page
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1>Policies</h1><a class="button" href="/console/policies/history">History</a></div>
-<p class="lead">@if(page.active() == 0)The regions have not agreed on policies yet; those built in hold.@else Set ${page.active()} is active: the regions agreed on all of these files together.@endif</p>
+<p class="lead">@if(page.active() == 0)The regions have not agreed on policies yet; those built in hold.@else Set ${page.active()} is active: the regions agreed on all of its files together. Each file is shown as it was proposed last.@endif</p>
 <div>@for(String fault : page.faults())<p class="bad">${fault}</p>@endfor</div>
 @if(!page.hasGlobal())<p>No global policy was proposed yet. <a href="/console/policies/edit">Write one</a></p>@endif
 @if(page.candidate().isPresent())
@@ -20,6 +20,6 @@
 <section><div class="heading"><h2>${file.of()} <span class="state">${file.state()}</span></h2><a class="button" href="${file.editor()}" aria-label="Edit the policy of ${file.of()}">Edit</a></div>
 @if(!file.changes().isEmpty())@template.console.changes(changes = file.changes(), before = "Active", after = "Proposed")@endif
 <pre>${file.text()}</pre>
-<details><summary>The values that count; the text above is as its author sent it</summary><pre>${file.fields()}</pre></details></section>
+<details><summary>The values that ${file.state().equals("active") ? "count" : "would count"}; the text above is as its author sent it</summary><pre>${file.fields()}</pre></details></section>
 @endfor
 `)

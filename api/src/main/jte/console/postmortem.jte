@@ -1,4 +1,5 @@
 @import io.althing.console.PostmortemPage
+@import io.althing.page.People
 @import io.althing.page.Words
 @import java.time.Duration
 @param PostmortemPage page
@@ -12,8 +13,8 @@
 @if(known.suggestions().isEmpty())<p class="empty">Nothing that was recorded suggests a change to the policies.</p>@else
 <ul>@for(var suggestion : known.suggestions())<li>${suggestion.fact()}. <b>${suggestion.advice()}.</b></li>@endfor</ul>@endif</section>
 <section aria-labelledby="who"><h2 id="who">Who</h2>
-<ul><li>Requested by ${rollout.requestedBy()}</li>
-@for(var approval : rollout.approvals())<li>Approved by ${approval.by()}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif</li>@endfor
+<ul><li>Requested by ${People.requester(rollout)}</li>
+@for(var approval : rollout.approvals())<li>Approved by ${People.approver(approval)}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif</li>@endfor
 @if(known.decidedBy().isPresent())<li>Decided by ${known.decidedBy().get()}</li>@endif</ul></section>
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>
 <div class="wide"><table class="facts stacked"><thead><tr><th scope="col">Region</th><th scope="col">Outcome</th><th scope="col">Users had it for</th><th scope="col">Highest share</th><th scope="col">Vote</th><th scope="col">Why</th></tr></thead><tbody>

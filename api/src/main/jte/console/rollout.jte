@@ -1,12 +1,13 @@
 @import io.althing.console.RolloutPage
+@import io.althing.page.People
 @import io.althing.page.Words
 @param RolloutPage page
 !{var rollout = page.journey().rollout();}
 @template.console.layout(layout = page.layout(), content = @`
 <h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span>@if(page.journey().title().isPresent()) <small>${page.journey().title().get()}</small>@endif</h1>
 <p class="lead">${rollout.why()}</p>
-<p>Requested by ${rollout.requestedBy()} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
-@for(var approval : rollout.approvals()) Approved by ${approval.by()}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor
+<p>Requested by ${People.requester(rollout)} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
+@for(var approval : rollout.approvals()) Approved by ${People.approver(approval)}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor
 </p>
 <p class="links"><a href="/console/rollouts/${rollout.id().value()}/postmortem">Postmortem</a>
 @if(page.difference().isPresent())<a href="/console/models/${rollout.model().value()}/compare?a=${page.difference().get().before().value()}&amp;b=${rollout.version().value()}">Compare with the version before</a>@endif

@@ -1,4 +1,5 @@
 @import io.althing.console.RolloutList
+@import io.althing.page.People
 @import io.althing.page.Words
 @param RolloutList page
 @template.console.layout(layout = page.layout(), content = @`
@@ -18,7 +19,7 @@
 <tr><td><a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a>@if(line.title().isPresent())<div>${line.title().get()}</div>@endif<div class="note">${rollout.reason()}</div></td>
 <td><span class="state">${Words.of(rollout.state())}</span><div class="note">${rollout.why()}</div>@if(line.quarantine().isPresent())<div class="bad">quarantined now: ${line.quarantine().get()}</div>@endif</td>
 <td>@for(var region : rollout.scope())<span class="number">${region.value()}</span> @endfor</td>
-<td><span class="number">@template.console.time(at = rollout.requestedAt())</span><div class="note">by ${rollout.requestedBy()}</div></td></tr>
+<td><span class="number">@template.console.time(at = rollout.requestedAt())</span><div class="note">by ${People.requester(rollout)}</div></td></tr>
 @endfor
 </tbody></table></div>
 @elseif(!page.fault().isEmpty())<p class="bad" role="alert">${page.fault()}</p>

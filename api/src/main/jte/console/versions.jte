@@ -1,4 +1,5 @@
 @import io.althing.console.VersionsPage
+@import io.althing.page.People
 @import io.althing.page.Words
 @param VersionsPage page
 !{var model = page.model().value();}
@@ -25,13 +26,13 @@
 @endif</td>@endfor</tr>
 @if(!page.parent().aliases().isEmpty())<tr><th scope="row">Aliases</th>@for(var column : columns)!{var aliases = page.parent().aliasesOf(column.version().version());}<td>${aliases.isEmpty() ? "–" : String.join(", ", aliases)}</td>@endfor</tr>@endif
 <tr><th scope="row">State</th>@for(var column : columns)<td>@template.console.readiness(entry = column.entry())
-@if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region yet" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif
+@if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif
 @template.console.versionButtons(page = page.parent(), entry = column.entry())
 @if(!page.parent().recall().allowed())<div class="note">Rollouts and rollbacks need the role operator for ${model}@if(page.parent().segments().held().isPresent()) and its main model@endif.</div>@endif</td>@endfor</tr>
 <tr class="${page.description().differs() ? "differs" : null}"><th scope="row">Description@if(page.description().differs()) <small>differs</small>@endif</th>@for(var column : columns)<td class="description">${column.version().description().isEmpty() ? "–" : column.version().description()}</td>@endfor</tr>
 <tr><th scope="row">Rollouts</th>@for(var column : columns)<td>@if(column.rollouts().isEmpty())${!column.formerly().isEmpty() ? "none under this name" : column.registered().isPresent() ? "none" : "–"}@endif
 @for(var rollout : column.rollouts())<div class="attempt"><a href="/console/rollouts/${rollout.id().value()}">${Words.of(rollout.state())}</a>
-<div class="note">${rollout.why()}</div><div class="note">requested by ${rollout.requestedBy()}, @template.console.time(at = rollout.requestedAt())</div></div>@endfor
+<div class="note">${rollout.why()}</div><div class="note">requested by ${People.requester(rollout)}, @template.console.time(at = rollout.requestedAt())</div></div>@endfor
 @if(column.rollouts().size() == VersionsPage.ROLLOUTS)<a href="/console/rollouts?model=${model}&amp;version=${column.name()}">Search all</a>@endif
 @for(var name : column.formerly())<div class="links"><a href="/console/rollouts?model=${name.model().value()}&amp;version=${name.version().value()}&amp;former=true">Search as ${name.model().value()} ${name.version().value()}</a></div>@endfor</td>@endfor</tr></tbody>
 @template.console.relatives(title = "Made of", columns = columns.stream().map(column -> column.madeOf()).toList(), none = "No lineage was registered.", compared = true)

@@ -163,7 +163,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
 
     private String limited(String what) {
         return what + " is taken back at once, but only in " + names(", ")
-                + ". It is not quarantined.";
+                + ". This quarantines nothing.";
     }
 
     private String names(String between) {

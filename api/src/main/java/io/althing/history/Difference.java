@@ -6,6 +6,7 @@ import io.althing.codec.RecordJson;
 import io.althing.page.FieldChange;
 import io.althing.registry.Artifact;
 import io.althing.registry.CanaryShare;
+import io.althing.registry.Index;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -44,13 +45,29 @@ public record Difference(VersionId before, List<FieldChange> changes) {
 
     /** The versions that a rollout's regions served before, first that of a region that has begun. */
     public static List<Replaced> replaced(RegistryState state, Rollout rollout) {
+        Optional<Rollout> monitored = outlasting(state, rollout);
         Map<VersionId, String> regions = new LinkedHashMap<>();
         state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
                 .sorted(Comparator.comparing(part -> part.step() < 0))
-                .forEach(part -> previous(state, rollout, part).filter(before -> !before.equals(rollout.version()))
+                .forEach(part -> monitored
+                        .filter(former -> state.get(Table.REGION_ROLLOUTS, Table.key(former.id(), part.region()))
+                                .filter(there -> there.full() && there.previous().equals(part.previous())).isPresent())
+                        .map(Rollout::version).or(() -> previous(state, rollout, part))
+                        .filter(before -> !before.equals(rollout.version()))
                         .ifPresent(before -> regions.merge(before, part.region().value(),
                                 (some, next) -> some + ", " + next)));
         return regions.entrySet().stream().map(each -> new Replaced(each.getKey(), each.getValue())).toList();
+    }
+
+    /** The rollout whose monitoring went on when this request was ended. The request's parts name the holdback's version. */
+    private static Optional<Rollout> outlasting(RegistryState state, Rollout request) {
+        if (request.state() != Rollout.State.ABORTED
+                || state.all(Table.REGION_ROLLOUTS, request.id() + "/").stream().anyMatch(part -> part.step() >= 0)) {
+            return Optional.empty();
+        }
+        return Index.rollouts(state, request.model())
+                .filter(former -> !former.requestedAt().isAfter(request.requestedAt()))
+                .filter(former -> former.state().analysed() || former.revision() > request.revision()).findFirst();
     }
 
     /** What the rollout's version is compared with in the region, or would be if it were approved now. */

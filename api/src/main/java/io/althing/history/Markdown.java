@@ -1,5 +1,6 @@
 package io.althing.history;
 
+import io.althing.page.People;
 import io.althing.page.Words;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +24,8 @@ public final class Markdown {
         out.append("# Postmortem: ").append(plain(p.rollout().model() + " " + p.rollout().version())).append("\n\n");
         p.summary().forEach(sentence -> out.append(plain(sentence)).append(".\n"));
         heading("Who");
-        out.append("- Requested by ").append(plain(p.rollout().requestedBy())).append('\n');
-        p.rollout().approvals().forEach(approval -> out.append("- Approved by ").append(plain(approval.by()
+        out.append("- Requested by ").append(plain(People.requester(p.rollout()))).append('\n');
+        p.rollout().approvals().forEach(approval -> out.append("- Approved by ").append(plain(People.approver(approval)
                 + (approval.comment().isEmpty() ? "" : ": " + approval.comment()))).append('\n'));
         p.decidedBy().ifPresent(who -> out.append("- Decided by ").append(plain(who)).append('\n'));
         heading("What could be better");

@@ -1,5 +1,6 @@
 package io.althing.history;
 
+import io.althing.page.People;
 import io.althing.page.Words;
 import io.althing.registry.Actor;
 import io.althing.registry.Event;
@@ -117,7 +118,8 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
     }
 
     private static Stream<String> course(Rollout rollout, boolean ended, List<LogEntry> story) {
-        String what = rollout.requestedBy() + " requested the rollout of " + rollout.model() + " " + rollout.version()
+        String what = People.requester(rollout) + " requested the rollout of " + rollout.model() + " "
+                + rollout.version()
                 + " to " + String.join(", ", rollout.scope().stream().map(Region::value).toList()) + " at "
                 + Words.time(rollout.requestedAt()) + " UTC" + because(rollout.reason());
         String end = ended

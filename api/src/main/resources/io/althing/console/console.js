@@ -174,16 +174,19 @@ let pressed;
 let sent = {};
 let shownEnds;
 
-// The page has stood still since the dialog before this one was opened.
+// The page may have stood still, behind another dialog or in a hidden tab. Other buttons check that when they are confirmed.
 async function renewPreview({post, body}, request) {
-  const now = await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, PATIENCE);
-  if (now && sent === request) dialog.querySelector('#ask-what').textContent = now.what;
+  if (!post.endsWith('/stop') && !(post.endsWith('/rollback') && JSON.parse(body).version)) return;
+  const page = await pageNow(PATIENCE);
+  if (!page?.querySelector('#ask') || sent !== request) return;
+  const now = page.querySelector(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`)?.dataset.what;
+  dialog.querySelector('#ask-what').textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
 }
 
 function ask(button) {
   pressed = button;
   sent = {};
-  if (dialog.open) renewPreview(button.dataset, sent);
+  renewPreview(button.dataset, sent);
   dialog.querySelector('#ask-title').textContent = button.textContent;
   dialog.querySelector('#ask-what').textContent = button.dataset.what ?? '';
   dialog.querySelector('#ask-ok').textContent = button.textContent;
@@ -413,7 +416,7 @@ function offerServed(refusal) {
   if (offered) ask(buttons[0]);
   dialog.querySelector('#ask-fault').textContent = refusal.replace(/(\. If another version does harm|; to take ).*|$/, offered
     ? `. Regions serve ${only}: if that does harm too, say why and press "Roll back"`
-    : '. If another version does harm, cancel and press "Roll back" beside it');
+    : buttons.length ? '. If another version does harm, cancel and press "Roll back" beside it' : '');
 }
 
 // Closing the dialog does not take the request back, so whoever did must still learn what came of it.

@@ -264,7 +264,7 @@ async function newVersion() {
     }
     const version = field('version');
     // a field called dataset would hide the form's own
-    const [dataset, ...datasets] = items('data');
+    const [dataset, ...datasets] = items('data').map(digest => digest.toLowerCase().replace(/^sha256:/, ''));
     const told = {parent: field('parent'), code: field('code'), dataset, datasets, trainer: field('trainer'), run: field('run'),
       base: field('base'), features: items('features'), components: items('components')};
     const lineage = Object.fromEntries(Object.entries(told).filter(([, value]) => value?.length));

@@ -146,7 +146,8 @@ class ModelPageTest {
                 .allSatisfy(button -> {
                     assertThat(button.body()).contains("\"regions\":[\"eu-west\"]");
                     assertThat(button.words()).contains("eu-west").doesNotContain("us-east");
-                }).anySatisfy(button -> assertThat(button.words()).contains("will serve digits v1", "not quarantined"));
+                }).anySatisfy(
+                        button -> assertThat(button.words()).contains("will serve digits v1", "quarantines nothing"));
     }
 
     @Test

@@ -4,11 +4,13 @@ import static io.althing.registry.Town.DIGITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.history.Difference;
+import io.althing.page.Page;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
 import io.althing.registry.Dependency;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
+import io.althing.registry.Papers;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
@@ -187,5 +189,43 @@ class PreviewTest {
     void a_region_can_be_taken_out_of_a_request() {
         assertThat(RolloutPage.of(town.state(), town.requests(Town.V2), FRAME).orElseThrow().exits()).hasSize(3)
                 .allSatisfy(exit -> assertThat(exit.words()).doesNotContain("refused", "ends"));
+    }
+
+    @Test
+    void an_ended_request_is_compared_with_the_version_that_its_approver_saw() {
+        town.live(Town.V2);
+        RolloutId id = town.requests(Town.V3);
+        town.does(Town.OPERATOR, new Command.AbortRollout(id, "a slip"));
+
+        assertThat(Difference.of(town.state(), town.rollout(id))).map(Difference::before).contains(Town.V2);
+    }
+
+    @Test
+    void a_rollback_that_lacks_the_files_of_the_version_before_says_how_to_restore_them() {
+        Town plain = Town.serving();
+        plain.live(Town.V2);
+        Town.REGIONS
+                .forEach(region -> plain.agrees(Papers.regionPolicy(region).with(new RegionPolicy.Retention(1, 0))));
+        plain.does(Town.OPERATOR,
+                new Command.RollbackModel(DIGITS, Optional.of(Town.V1), Optional.empty(), List.of(), "a doubt"));
+        plain.at(Town.NOON);
+        plain.does(Town.node(Town.AP), new Command.ForgetArtifacts(DIGITS, Town.V1, Town.AP));
+        plain.doesAt(Town.OPERATOR, plain.stored(Town.V1).revision(),
+                new Command.LiftQuarantine(DIGITS, Town.V1, "good"));
+
+        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words(Town.V2)).contains("the files of v1",
+                "althing artifact put");
+    }
+
+    @Test
+    void a_rollouts_page_names_the_person_for_whom_a_service_approved_it() {
+        RolloutId id = town.requests(Town.V2);
+        var service = new Actor("chatops", Actor.Kind.SERVICE, Optional.empty(), List.of(Actor.Role.APPROVER), "token",
+                Optional.of("bob"));
+        town.doesAt(service, town.rollout(id).revision(),
+                new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
+
+        assertThat(Page.of("console/rollout.jte", RolloutPage.of(town.state(), id, FRAME).orElseThrow()))
+                .contains("Approved by bob by chatops");
     }
 }

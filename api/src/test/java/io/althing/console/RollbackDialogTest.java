@@ -155,7 +155,7 @@ class RollbackDialogTest {
         String rollout = Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
         press("secret", ofModel ? MODEL : rollout, button);
         assertThat(browser.value("document.querySelector('#ask-what').textContent").asText())
-                .contains("in eu-west", "not quarantined");
+                .contains("in eu-west", "quarantines nothing");
         confirmUntil("!ask.open || document.querySelector('#ask-cancel').textContent === 'Close' || " + FAULT);
         assertThat(serves(Town.EU, Town.V2)).isFalse();
         assertThat(serves(Town.AP, Town.V2)).isTrue();

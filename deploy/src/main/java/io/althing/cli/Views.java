@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
 import io.althing.codec.RecordJson;
+import io.althing.page.People;
 import io.althing.registry.RegionAgents;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
@@ -57,7 +58,10 @@ final class Views {
                 "WHY");
         json.path("items")
                 .forEach(r -> table.row(text(r, "id"), text(r, "model"), text(r, "version"), text(r, "kind"),
-                        text(r, "state"), text(r, "policySet"), text(r, "requestedBy"), text(r, "why")));
+                        text(r, "state"), text(r, "policySet"),
+                        People.of(text(r, "requestedBy"),
+                                r.path("requesters").valueStream().map(JsonNode::asText).toList()),
+                        text(r, "why")));
         table.print(out, "no rollouts; `althing rollout start MODEL VERSION` requests one");
     }
 

@@ -155,7 +155,7 @@ final class EmergencyRollback {
                     : RolloutEnd.names(Reach.regions(stuck)) + " served no other version of " + model
                             + " that never failed")
                     + ". To serve nothing: " + StopServing.command(model, stop) + (exact ? late : "")
-                    + WayBack.ifLifted(state, stuck, version));
+                    + WayBack.ifLifted(state, stuck, version) + WayBack.ifRestored(state, stuck, version));
         }
         if (Unserved.formerly(state, command, version).findAny().isPresent()) {
             return DecisionContext.notNow("rolled-back-already",

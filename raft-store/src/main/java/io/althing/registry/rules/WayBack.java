@@ -229,4 +229,15 @@ final class WayBack {
                 && state.get(Table.VERSIONS, Table.key(target.model(), version))
                         .filter(v -> v.quarantine().isEmpty() || v.revision() < target.index()).isPresent();
     }
+
+    /** Advice that names a version to which one of the regions would return if enough regions had its files; empty if there is none. */
+    static String ifRestored(RegistryState state, List<ServingTarget> stuck, VersionId condemned) {
+        return stuck.stream().filter(target -> FeatureLevel.agreed(state) >= FeatureLevel.FROZEN_SILENCE)
+                .flatMap(target -> served(state, target).stream()).filter(s -> !s.version().equals(condemned))
+                .flatMap(s -> state.get(Table.VERSIONS, Table.key(s.model(), s.version())).stream())
+                .filter(v -> !v.ready() && failure(state, v).isEmpty()).findFirst()
+                .map(v -> ". Too few regions hold the files of " + v.version()
+                        + "; to return to it, give it an alias, then: althing artifact put FILE")
+                .orElse("");
+    }
 }
