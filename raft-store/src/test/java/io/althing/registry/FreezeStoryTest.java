@@ -9,6 +9,8 @@ import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.rules.Silence;
+import io.althing.registry.rules.StepGates;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -190,5 +192,31 @@ class FreezeStoryTest {
         town.passes(600_000);
 
         assertThat(Silence.needed(town.state())).containsExactly(EU);
+    }
+
+    @Test
+    void a_frozen_region_may_confirm_its_last_step_after_its_maintenance() {
+        town.promote(town.rollout(V2, AP), AP);
+        frozen(List.of(AP));
+        RolloutId id = town.rollout(V2, AP, Town.US);
+        town.advance(id, AP);
+        town.promote(id, Town.US);
+        town.passes(301_000);
+        town.passes(301_000);
+        town.confirm(AP);
+
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_freeze_is_named_while_the_region_validates_the_version() {
+        town.agrees(Papers.regionPolicy(AP).with(new RegionPolicy.Validation(Sha256.of("recorded"),
+                List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))))));
+        frozen(List.of());
+        RolloutId id = town.rollout(V2, AP);
+
+        assertThat(
+                StepGates.told(town.state(), id, AP, StepGates.clock(town.state(), Town.NOON)).orElseThrow().detail())
+                .contains("frozen until", "recorded requests");
     }
 }

@@ -204,7 +204,12 @@ public final class RolloutEnd {
                         .toList())
                 : names(silent);
         return switch (rollout.state()) {
-            case RUNNING, MONITORING -> without(context, rollout, silent);
+            case RUNNING, MONITORING -> Rollbacks.parts(context.state(), rollout).stream()
+                    .anyMatch(p -> p.full() && silent.contains(p.region())
+                            && Silence.allowed(context.state(), rollout, p))
+                                    ? List.of(new Event.ReportsAwaited(id,
+                                            Silence.now(context.state()) + patience(context.state(), rollout)))
+                                    : without(context, rollout, silent);
             case ROLLED_BACK -> moved(rollout, Rollout.State.ESCALATED,
                     who + " did not say in time whether its users recovered; a person must check; " + rollout.why());
             default -> moved(rollout, Rollout.State.ESCALATED, "the rollback is not confirmed in time by " + who
@@ -274,7 +279,9 @@ public final class RolloutEnd {
                     : moved(rollout, Rollout.State.MONITORING, rollout.version()
                             + " has all traffic"
                             + (FeatureLevel.agreed(state) >= FeatureLevel.STAGES ? " but any holdback" : "")
-                            + "; regions go on comparing it with the version before");
+                            + (FeatureLevel.agreed(state) >= FeatureLevel.FROZEN_SILENCE
+                                    ? "; regions keep the version before ready"
+                                    : "; regions go on comparing it with the version before"));
         }
         List<Region> silent = unconfirmed(state, rollout).stream()
                 .filter(r -> back.stream().noneMatch(p -> p.region().equals(r))).toList();

@@ -34,10 +34,15 @@ public final class Silence {
 
     /** Those of them for which such a rollout is not frozen. */
     public static List<Region> needed(RegistryState state) {
+        return awaited(state, (rollout, part) -> !allowed(state, rollout, part));
+    }
+
+    /** Whether a freeze lets the region be silent in the rollout. */
+    static boolean allowed(RegistryState state, Rollout rollout, RegionRollout part) {
         Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
-        return awaited(state, (rollout, part) -> FeatureLevel.agreed(state) < FeatureLevel.FROZEN_SILENCE
-                || Freeze.active(state, now).stream()
-                        .noneMatch(freeze -> freeze.holds(state, rollout.model(), part.region())));
+        return FeatureLevel.agreed(state) >= FeatureLevel.FROZEN_SILENCE
+                && Freeze.active(state, now).stream()
+                        .anyMatch(freeze -> freeze.holds(state, rollout.model(), part.region()));
     }
 
     private static List<Region> awaited(RegistryState state, BiPredicate<Rollout, RegionRollout> counts) {

@@ -70,7 +70,11 @@ public final class StepGates {
     /** The wait as people are told it. No decision depends on it. */
     public static Optional<Wait> told(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
-                .flatMap(place -> Questions.failing(state, place, wait)).orElse(wait));
+                .flatMap(place -> wait.rule().equals("validation")
+                        ? Freezes.wait(state, place.rollout(), place.part(), now.time())
+                                .map(frozen -> new Wait(FROZEN, frozen.detail() + ". " + wait.detail()))
+                        : Questions.failing(state, place, wait))
+                .orElse(wait));
     }
 
     /** What the registry's clock would say if it were asked now: the time of the log never goes back, so it may be ahead of the wall clock. */
@@ -168,8 +172,12 @@ public final class StepGates {
     }
 
     static String compares(RegistryState state, RolloutSteps.Place place) {
-        return place.part().region() + " compares " + place.rollout().version()
-                + " with the version before until it has served it for "
+        boolean alone = FeatureLevel.agreed(state) >= FeatureLevel.FROZEN_SILENCE
+                && place.policy().monitoring().filter(m -> m.holdbackBasisPoints() == 0).isPresent();
+        return place.part().region() + (alone
+                ? " has no holdback to compare " + place.rollout().version()
+                        + " with, and keeps the version before loaded for "
+                : " compares " + place.rollout().version() + " with the version before until it has served it for ")
                 + place.policy().monitoring().map(m -> PolicyRanges.duration(m.durationMillis())).orElse("a while")
                 + (FeatureLevel.agreed(state) >= FeatureLevel.METRICS
                         ? "; to take it back from all users: althing rollout abort " + place.rollout().id()
