@@ -96,6 +96,8 @@ final class ModelResource implements Resource {
                             fields.put("regions", names(back.regions().stream()));
                             fields.put("version", Json.string(back.version().value()));
                             fields.put("remaining", names(targets.stream().filter(t -> t.names(back.version()))
+                                    // before a repeated request, the version may have been rolled out again
+                                    .filter(t -> t.index() <= receipt.index() || !back.regions().contains(t.region()))
                                     .map(ServingTarget::region)));
                         }
                     });
