@@ -24,6 +24,7 @@
 <div><button type="button" data-method="PUT" data-post="/v1/models/${model}/versions/${column.name()}/stage" data-body='{"stage":"${stage}"}' data-version="/v1/models/${model}/versions/${column.name()}" data-created="${column.version().createdAt().toEpochMilli()}" data-what="Staged tells others that a version may be rolled out. It starts no rollout, and no rollout requires it." disabled="${!page.layout().registers()}">Mark as ${stage}</button></div>
 @if(!page.layout().registers())<div class="note">Needs the role operator for ${page.layout().modelNames()}.</div>@endif
 @endif</td>@endfor</tr>
+<tr><th scope="row">Serves in</th>@for(var column : columns)!{var regions = page.parent().where(column.version().version());}<td>${regions.isEmpty() ? "–" : String.join(", ", regions)}</td>@endfor</tr>
 @if(!page.parent().aliases().isEmpty())<tr><th scope="row">Aliases</th>@for(var column : columns)!{var aliases = page.parent().aliasesOf(column.version().version());}<td>${aliases.isEmpty() ? "–" : String.join(", ", aliases)}</td>@endfor</tr>@endif
 <tr><th scope="row">State</th>@for(var column : columns)<td>@template.console.readiness(entry = column.entry())
 @if(!column.version().artifacts().isEmpty())<div class="note">files in ${column.version().verifiedIn().isEmpty() ? "no region" : String.join(", ", column.version().verifiedIn().stream().map(region -> region.value()).toList())}</div>@endif

@@ -24,6 +24,7 @@ public record Figures(String region, String verdict, String reason, List<String>
     private static final double UNBOUNDED = 20;
     /** A value of 0 counts as the least of the histogram, so such a ratio has no meaningful size. */
     private static final double HUGE = 1000;
+    private static final int ALL_USERS = 10_000;
 
     public Figures {
         signals = List.copyOf(signals);
@@ -73,13 +74,22 @@ public record Figures(String region, String verdict, String reason, List<String>
                 .toList();
     }
 
-    /** The last verdict stays with an agent after its region has left the rollout. */
+    /** The last verdict stays with an agent after its region has finished or left the rollout. */
     private Figures in(Journey journey) {
-        boolean left = journey.parts().stream().anyMatch(part -> (region + " ").startsWith(part.region() + " ")
-                && part.phase().equals(Words.of(RegionRollout.Phase.ROLLED_BACK)));
-        return left
-                ? new Figures(region, "rolled back", "at its last check: " + reason, signals, metrics, chart)
-                : this;
+        Set<String> over = Set.of(Words.of(RegionRollout.Phase.ROLLED_BACK), Words.of(RegionRollout.Phase.PROMOTED));
+        return journey.parts().stream().filter(part -> (region + " ").startsWith(part.region() + " ")).findFirst()
+                .map(part -> {
+                    if (over.contains(part.phase())) {
+                        return new Figures(region, part.phase(), "at its last check: " + reason, signals, metrics,
+                                chart);
+                    }
+                    return part.share() == ALL_USERS && verdict.equals("continue")
+                            ? new Figures(region, "not compared",
+                                    "No user gets the version before now, so only a metric with an slo can show new harm; "
+                                            + reason,
+                                    signals, metrics, chart)
+                            : this;
+                }).orElse(this);
     }
 
     private static Figures of(AgentNews agent, JsonNode analysis) {

@@ -50,8 +50,8 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
             "#5f6b76");
 
-    public static final String PENDING = "Too few regions hold its files for a rollout or a return to it. If they were lost,"
-            + " or retention has deleted them, give it an alias and run: althing artifact put FILE";
+    public static final String PENDING = "Too few regions hold its files for a rollout or a return to it. Regions fetch a new version's files by themselves."
+            + " If retention has deleted an old one's, give it an alias and run: althing artifact put FILE";
 
     public ModelPage {
         inOneRegion = List.copyOf(inOneRegion);
@@ -204,7 +204,8 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         ? ""
                         : "Absent or on hold, and left out: " + String.join(", ", regions.away()) + ". ")
                 + regions.ends() + version.quarantine()
-                        .map(why -> "It is quarantined (" + why + "); with a reason it is rolled out all the same.")
+                        .map(why -> version.version().version() + " is quarantined (" + why
+                                + "); with a reason it is rolled out all the same.")
                         .orElse("");
     }
 

@@ -162,8 +162,13 @@ final class PageServer {
 
     /** A local read runs on the thread that asks, and the event loop also carries rollbacks and their confirmations. */
     private <T> Optional<String> made(Draft<T> draft, PageLayout layout) {
-        return api.store().read(new Consistency.Local(), state -> draft.state().apply(state, layout)).join().value()
-                .map(draft.rest()).map(page -> Page.of("console/" + draft.template() + ".jte", page));
+        try {
+            return api.store().read(new Consistency.Local(), state -> draft.state().apply(state, layout)).join().value()
+                    .map(draft.rest()).map(page -> Page.of("console/" + draft.template() + ".jte", page));
+        } catch (ColdStoreFault away) {
+            return Optional.of(Page.of("console/unread.jte",
+                    new Nothing(layout, String.valueOf(away.getMessage()), Optional.empty())));
+        }
     }
 
     private String signIn(RoutingContext context) {

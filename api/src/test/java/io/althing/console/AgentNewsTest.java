@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,5 +57,18 @@ class AgentNewsTest {
     void a_silent_agent_is_named_in_place_of_its_analysis() {
         assertThat(Figures.of(List.of(), overview(List.of()).rollouts().getFirst())).singleElement().asString()
                 .contains("us-east", "not heard");
+    }
+
+    @Test
+    void a_region_without_a_holdback_claims_no_comparison() throws Exception {
+        Town alone = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(0, 86_400_000)), global -> global);
+        RolloutId monitored = alone.live(Town.V2);
+        Journey journey = Journey.of(alone.state(), alone.rollout(monitored),
+                StepGates.clock(alone.state(), Town.NOON));
+        JsonNode agent = new ObjectMapper().readTree("""
+                {"region": "us-east", "analyses": [{"rollout": "%s", "verdict": "continue"}]}""".formatted(monitored));
+
+        assertThat(journey.parts().getLast().waits()).contains("no holdback to compare v2 with");
+        assertThat(Figures.of(List.of(agent), journey).getFirst().verdict()).isEqualTo("not compared");
     }
 }

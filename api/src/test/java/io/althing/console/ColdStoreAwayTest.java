@@ -86,6 +86,8 @@ class ColdStoreAwayTest {
                     "tile/entries/000 is not there");
             assertThat(region.as(Town.OPERATOR).get("/console/rollouts").body())
                     .contains("tile/entries/000 is not there").doesNotContain("No rollout yet");
+            assertThat(region.as(Town.OPERATOR).get("/console/rollouts/" + FIRST + "/postmortem").body())
+                    .contains("<h1>", "tile/entries/000 is not there");
             assertThat(region.as(Town.OPERATOR).get("/").body()).contains("/console/rollouts/" + FIRST,
                     "tile/entries/000 is not there");
         }

@@ -66,7 +66,7 @@ class ModelPageTest {
                 .doesNotContain("quarantined");
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         assertThat(page().trial(new VersionEntries(town.state()).of(town.stored(Town.V2))))
-                .contains("It is quarantined", "with a reason");
+                .contains(" is quarantined", "with a reason");
     }
 
     @Test

@@ -294,7 +294,7 @@ class VersionsPageTest {
         assertThat(region.as(Town.OPERATOR).get("/v1/models/digits.pro/versions/v3").json().getString("quarantine"))
                 .contains("digits v3", "leaks");
         assertThat(page("/console/models/digits.pro/versions/v3"))
-                .contains("It is quarantined (with digits v3", "does not serve the main model")
+                .contains(" is quarantined (with digits v3", "does not serve the main model")
                 .doesNotContain("Lift quarantine");
     }
 
