@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.canary.Effect;
 import io.althing.registry.MetricRule;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import java.util.stream.Stream;
 final class MetricWords {
     /** The registry refuses the report of a passed step with more characters. */
     private static final int LONGEST = 1_000;
+
+    /** An upper bound of so many times the estimate usually comes from a histogram's last bucket. */
+    private static final double UNBOUNDED = 20;
 
     private MetricWords() {}
 
@@ -35,17 +39,26 @@ final class MetricWords {
     /** For example {@code accuracy +0.41 points (-0.20 to +1.02)} or {@code latency_p95 x1.03 (0.98 to 1.09)}. */
     static String difference(MetricRule rule, Effect effect) {
         if (rule.kind() == MetricRule.Kind.QUANTILE) {
-            return String.format(Locale.ROOT, "%s x%.2f (%.2f to %.2f)", rule.name(), effect.estimateValue(),
-                    effect.lowValue(), effect.highValue());
+            return String.format(Locale.ROOT, "%s x%.2f (%.2f %s)", rule.name(), effect.estimateValue(),
+                    effect.lowValue(),
+                    effect.highValue() > UNBOUNDED * Math.max(1, effect.estimateValue())
+                            ? "or more"
+                            : String.format(Locale.ROOT, "to %.2f", effect.highValue()));
         }
         boolean rate = rule.kind() == MetricRule.Kind.RATE;
         double scale = rate ? 100 : 1;
-        double most = rate ? 1 : Double.POSITIVE_INFINITY;
+        double most = rate ? 1 : cap(rule);
         String number = "%+." + (rate ? 2 : decimals(effect)) + "f";
         return String.format(Locale.ROOT, "%s " + number + "%s (" + number + " to " + number + ")", rule.name(),
                 scale * Math.clamp(effect.estimateValue(), -most, most), rate ? " points" : "",
                 scale * Math.clamp(effect.lowValue(), -most, most),
                 scale * Math.clamp(effect.highValue(), -most, most));
+    }
+
+    /** No difference of two means is larger. */
+    static double cap(MetricRule rule) {
+        return rule.cap().filter(cap -> rule.kind() == MetricRule.Kind.MEAN).map(BigDecimal::doubleValue)
+                .orElse(Double.POSITIVE_INFINITY);
     }
 
     /** Two, or as many as give a small mean's interval two digits. */

@@ -103,9 +103,13 @@ public final class StatusPage {
                     .put("bad", word(metric.rule().bad()));
             arm(its.putObject("canary"), metric.counts().canary());
             arm(its.putObject("stable"), metric.counts().stable());
-            metric.effect().ifPresent(effect -> its.putObject("difference").put("estimate", effect.estimateValue())
-                    .put("low", effect.lowValue()).put("high", effect.highValue())
-                    .put("tooFewUsers", Signals.unsettled(metric)));
+            double cap = MetricWords.cap(metric.rule());
+            metric.effect().ifPresent(effect -> its.putObject("difference")
+                    .put("estimate", Math.clamp(effect.estimateValue(), -cap, cap))
+                    .put("low", Math.clamp(effect.lowValue(), -cap, cap))
+                    .put("high", Math.clamp(effect.highValue(), -cap, cap))
+                    .put("tooFewUsers",
+                            state.result() != AnalysisState.AnalysisResult.ROLLBACK && Signals.unsettled(metric)));
         }
         outlook(node, analysis.outlook());
         ObjectNode signals = node.putObject("signals");

@@ -39,4 +39,15 @@ class MetricWordsTest {
         assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.of("accuracy"), Optional.empty()))
                 .as("once its harm is proven").doesNotContain("too few");
     }
+
+    @ParameterizedTest
+    @CsvSource({"MEAN, -90, spent +1.00 (-10.00 to +10.00)", "QUANTILE, 0, spent x1.00 (0.00 or more)"})
+    void a_range_has_no_meaningless_end(MetricRule.Kind kind, long low, String words) {
+        var rule = new MetricRule("spent", kind, Optional.empty(), MetricRule.Bad.INCREASE, Optional.empty(),
+                Optional.empty(), Optional.empty(), BigDecimal.ONE, Optional.empty(), MetricRule.Mode.MINOR,
+                Optional.of(BigDecimal.TEN));
+        long one = 1_000_000_000;
+
+        assertThat(MetricWords.difference(rule, new Effect(one, low * one, 90 * one))).isEqualTo(words);
+    }
 }
