@@ -21,7 +21,7 @@
 <tr><th scope="row">Stage</th>@for(var column : columns)<td>@template.console.stages(entry = column.entry())
 @if(column.settable().isPresent())
 !{var stage = column.settable().get().toString();}
-<div><button type="button" data-method="PUT" data-post="/v1/models/${model}/versions/${column.name()}/stage" data-body='{"stage":"${stage}"}' data-version="/v1/models/${model}/versions/${column.name()}" data-created="${column.version().createdAt().toEpochMilli()}" data-what="Staged tells others that a version may be rolled out. It starts no rollout, and no rollout requires it." disabled="${!page.layout().registers()}">Mark as ${stage}</button></div>
+<div><button type="button" data-method="PUT" data-post="/v1/models/${model}/versions/${column.name()}/stage" data-body='{"stage":"${stage}"}' data-version="/v1/models/${model}/versions/${column.name()}" data-created="${column.version().createdAt().toEpochMilli()}" data-what="Staged tells others that a version may be rolled out. It starts no rollout, and no rollout requires it. ${stage.equals("staged") ? "This puts " + column.name() + " into" : "This takes " + column.name() + " out of"} MLflow's stage Staging; programs that load by that stage get its newest version." disabled="${!page.layout().registers()}">Mark as ${stage}</button></div>
 @if(!page.layout().registers())<div class="note">Needs the role operator for ${page.layout().modelNames()}.</div>@endif
 @endif</td>@endfor</tr>
 <tr><th scope="row">Serves in</th>@for(var column : columns)!{var regions = page.parent().where(column.version().version());}<td>${regions.isEmpty() ? "–" : String.join(", ", regions)}</td>@endfor</tr>
@@ -42,7 +42,7 @@
 <tbody><tr><th scope="rowgroup" colspan="${columns.size() + 1}">${group.title()}</th></tr>
 @for(var fact : group.facts())
 <tr class="${fact.differs() ? "differs" : null}"><th scope="row">${fact.name()}@if(fact.differs()) <small>differs</small>@endif</th>
-@for(int i = 0; i < columns.size(); i++)<td>${fact.values().get(i).isEmpty() ? "–" : fact.values().get(i)}@if(i > 0 && group.title().equals("Metrics") && !fact.change().isEmpty()) <small>(${fact.change()})</small>@endif</td>@endfor</tr>
+@for(int i = 0; i < columns.size(); i++)<td class="description">${fact.values().get(i).isEmpty() ? "–" : fact.values().get(i)}@if(i > 0 && group.title().equals("Metrics") && !fact.change().isEmpty()) <small>(${fact.change()})</small>@endif</td>@endfor</tr>
 @endfor
 </tbody>
 @endfor

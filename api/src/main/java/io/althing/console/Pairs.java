@@ -28,7 +28,9 @@ public record Pairs(List<String> shown, int more) {
 
     /** Policies select by a tag's exact value, so white space around it must show. */
     public static String visible(String value) {
-        return value.equals(value.strip()) ? value : '"' + value.replace("\n", "\\n").replace("\r", "\\r") + '"';
+        return value.equals(value.strip())
+                ? value
+                : '"' + value.replace("\n", "\\n").replace("\r", "\\r").replace("\t", "\\t") + '"';
     }
 
     private static boolean names(String asked, String name) {

@@ -2,6 +2,7 @@ package io.althing.console;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
+import io.althing.catalog.Condition;
 import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionEntry;
@@ -28,7 +29,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -122,11 +125,9 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         }
 
         public boolean differs() {
-            return values.stream()
-                    .map(value -> numeric && NUMBER.matcher(value).matches()
-                            ? new BigDecimal(value).stripTrailingZeros().toString()
-                            : value)
-                    .distinct().count() > 1;
+            List<BigDecimal> numbers = values.stream().flatMap(value -> Condition.number(value).stream()).toList();
+            return (numeric && numbers.size() == values.size() ? new TreeSet<>(numbers) : Set.copyOf(values))
+                    .size() > 1;
         }
 
         /** By how much the second number exceeds the first; empty unless both are numbers of a usual size, and differ. */

@@ -310,8 +310,7 @@ async function unseenVersion({dataset: {post, body}}) {
   const named = words => words?.match(/As of now that is (\S+):/)?.[1];
   const shown = named(dialog.querySelector('#ask-what').textContent);
   const now = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, 1000))?.what;
-  const doubt = sent.unsettled ? 'Your earlier try may have taken effect. ' : '';
-  return named(now) && named(now) !== shown ? `${doubt}By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}` : undefined;
+  return named(now) && named(now) !== shown ? `By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}` : undefined;
 }
 
 // Pauses run out and windows open without a new revision of the rollout, and a person's word then holds for other regions.
@@ -371,7 +370,8 @@ async function send() {
     reopen();
     const what = dialog.querySelector('#ask-what');
     what.textContent = /\/(abort|rollback|promote|resume)$/.test(post) ? news : `${what.textContent} ${news}`.trim();
-    fault.textContent = `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
+    const doubt = sent.unsettled ? 'Your earlier try may have taken effect and caused this; "Cancel" does not undo it. ' : '';
+    fault.textContent = `${doubt}Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
     lock(false);
     return;
   }
