@@ -178,7 +178,7 @@ class FreezeStoryTest {
 
         assertThat(town.refused(Town.CONTROLLER, new Command.GiveUpRegion(EU)).detail())
                 .contains("no rollout has waited");
-        assertThat(Silence.warning(town.state(), EU).orElseThrow()).endsWith("not during its freeze");
+        assertThat(Silence.warning(town.state(), EU).orElseThrow()).endsWith("paused or frozen there");
         town.does(OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
         town.does(Town.CONTROLLER, new Command.GiveUpRegion(EU));
         assertThat(town.part(id, EU).why()).contains("silent");
@@ -218,5 +218,22 @@ class FreezeStoryTest {
         assertThat(
                 StepGates.told(town.state(), id, AP, StepGates.clock(town.state(), Town.NOON)).orElseThrow().detail())
                 .contains("frozen until", "recorded requests");
+    }
+
+    @Test
+    void the_advice_ends_a_paused_rollout_too_and_spares_the_promoted_regions() {
+        RolloutId id = town.rollout(V2, AP, EU);
+        town.promote(id, AP);
+        town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.PauseRollout(id, "a doubt"));
+        var fix = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V3, List.of(), "");
+
+        assertThat(town.refused(OPERATOR, fix).detail())
+                .endsWith("--regions eu-west --reason TEXT, then: althing rollout resume " + id);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), EU));
+        assertThat(town.refused(OPERATOR, fix).detail())
+                .endsWith("takes v2 from ap-south; to keep it there: althing rollout resume " + id);
+        town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        town.does(OPERATOR, fix);
+        assertThat(town.target(AP).stable()).contains(V2);
     }
 }

@@ -228,8 +228,9 @@ final class RolloutRequests {
             remedy += ". Frozen ones count until their freeze ends; to make room: althing rollout abort ID --reason TEXT"
                     + (context.follows(FeatureLevel.PROMOTED_REGIONS)
                             ? ". If regions have promoted it and should keep it, instead: althing rollback MODEL VERSION --regions "
-                                    + (context.follows(FeatureLevel.FROZEN_SILENCE) ? "ALL_OTHERS" : "FROZEN")
-                                    + " --reason TEXT"
+                                    + (context.follows(FeatureLevel.FROZEN_SILENCE)
+                                            ? "ALL_OTHERS --reason TEXT, and resume it if it is paused"
+                                            : "FROZEN --reason TEXT")
                             : "");
         }
         return running < most

@@ -79,8 +79,8 @@ public final class Silence {
                 ? Optional.empty()
                 : Optional.of(region + " has been silent for " + silent / 1000 + " s; rollouts go on without it after "
                         + PolicyRanges.duration(limit(state))
-                        + (awaited(state).contains(region) && !needed(state).contains(region)
-                                ? ", but not during its freeze"
+                        + (FeatureLevel.agreed(state) >= FeatureLevel.FROZEN_SILENCE && !needed(state).contains(region)
+                                ? ", unless they are paused or frozen there"
                                 : ""));
     }
 

@@ -165,11 +165,19 @@ final class Succession {
                         || !part.previous().equals(Optional.of(rollout.version()))));
         String waiting = names(
                 parts.stream().filter(part -> !part.full() && part.phase() != RegionRollout.Phase.ROLLED_BACK));
+        boolean exact = FeatureLevel.agreed(state) >= FeatureLevel.FROZEN_SILENCE;
+        Optional<String> resume = Optional.of("althing rollout resume " + rollout.id())
+                .filter(command -> exact && rollout.state() == Rollout.State.PAUSED);
+        if (exact && waiting.isEmpty() && !promoted.isEmpty() && rollout.state() != Rollout.State.ROLLING_BACK) {
+            return ". That also takes " + rollout.version() + " from " + promoted
+                    + resume.map("; to keep it there: "::concat).orElse("");
+        }
         return promoted.isEmpty() || waiting.isEmpty() || rollout.state() == Rollout.State.ROLLING_BACK
                 ? ""
                 : ". That also takes " + rollout.version() + " from " + promoted
                         + "; to end it only in the other regions: althing rollback "
-                        + rollout.model() + " " + rollout.version() + " --regions " + waiting + " --reason TEXT";
+                        + rollout.model() + " " + rollout.version() + " --regions " + waiting + " --reason TEXT"
+                        + resume.map(", then: "::concat).orElse("");
     }
 
     private static String names(Stream<RegionRollout> parts) {
