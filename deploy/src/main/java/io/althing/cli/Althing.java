@@ -223,8 +223,12 @@ public final class Althing {
         CommandLine line = e.getCommandLine();
         PrintWriter err = line.getErr();
         boolean group = !line.getSubcommands().isEmpty();
-        String what = e instanceof UnmatchedArgumentException unknown
-                ? unmatched(unknown.getUnmatched(), group)
+        // an unknown option's value is taken for an argument, and may fail first
+        List<String> unknown = e instanceof UnmatchedArgumentException all
+                ? all.getUnmatched()
+                : line.getUnmatchedArguments().stream().filter(word -> word.startsWith("--")).toList();
+        String what = !unknown.isEmpty()
+                ? unmatched(unknown, group)
                 : String.valueOf(e.getMessage()).replace("option option", "option");
         if (ProgramErrors.wanted(args)) {
             ProgramErrors.print(err, UserError.usage(what), ExitCode.USAGE);

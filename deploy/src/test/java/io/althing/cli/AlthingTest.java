@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.client.ExitCode;
 import io.althing.local.Processes;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -339,5 +340,13 @@ class AlthingTest extends AlthingSetUp {
         Failing() {
             throw new AssertionError("constructed for another command");
         }
+    }
+
+    @Test
+    void an_unknown_option_is_named_although_its_value_is_no_valid_argument() {
+        var said = new StringWriter();
+
+        assertThat(Cli.run(said, "unfreeze", "--regions", "eu-west")).isEqualTo(2);
+        assertThat(said.toString()).contains("--regions").doesNotContain("freeze id");
     }
 }
