@@ -47,6 +47,7 @@ final class Suggestions {
         story.forEach(entry -> suggestions.silent(entry).ifPresent(all::add));
         if (events(story, Event.VersionQuarantined.class).findAny().isPresent()) {
             all.addAll(suggestions.blind());
+            suggestions.unjudged().ifPresent(all::add);
             suggestions.again(failures).ifPresent(all::add);
         }
         return all;
@@ -158,7 +159,7 @@ final class Suggestions {
     private List<Suggestion> blind() {
         List<Region> openers = events(story, Event.RollbackVoteOpened.class)
                 .flatMap(opened -> opened.opener().stream()).toList();
-        Map<String, List<Region>> blind = events(story, Event.RegionAdvanced.class).map(Event.RegionAdvanced::region)
+        Map<String, List<Region>> blind = judging()
                 .distinct().sorted().filter(region -> !openers.contains(region))
                 .filter(region -> !metrics(region).contains(ACCURACY))
                 .collect(Collectors.groupingBy(region -> names(metrics(region)), TreeMap::new, Collectors.toList()));
@@ -167,6 +168,20 @@ final class Suggestions {
                         + (group.getKey().isEmpty() ? "; there were none" : ": " + group.getKey()),
                 "Add " + ACCURACY + " to spec.analysis.metrics and send labels, so that wrong answers count"))
                 .toList();
+    }
+
+    private Stream<Region> judging() {
+        return events(story, Event.RegionAdvanced.class).filter(step -> !step.promoted())
+                .map(Event.RegionAdvanced::region);
+    }
+
+    private Optional<Suggestion> unjudged() {
+        return Optional
+                .of(events(story, Event.RegionAdvanced.class).map(Event.RegionAdvanced::region).distinct().sorted()
+                        .filter(region -> judging().noneMatch(region::equals)).toList())
+                .filter(regions -> !regions.isEmpty())
+                .map(regions -> new Suggestion("No analysis judged " + version + " in " + names(regions),
+                        "Where it replaces another version, use canary steps or spec.monitoring; for a first version, spec.validation"));
     }
 
     private List<String> metrics(Region region) {
