@@ -21,19 +21,19 @@
 <a href="${entry.equals("overview") ? "/" : "/console/" + entry}" aria-current="${entry.equals(layout.section()) ? "page" : null}">${entry}</a>
 @endfor
 </nav>
-<span class="who">${layout.actor().id()} <small>${layout.roles()}</small></span>
+<span class="who" translate="no">${layout.actor().id()} <small>${layout.roles()}</small></span>
 <button type="button" class="quiet" data-sign-out>${layout.actor().kind() == Actor.Kind.ANONYMOUS ? "Sign in" : "Sign out"}</button>
 </header>
 <p class="band" id="silence" role="alert" hidden></p>
 @endif
 <main id="content" tabindex="-1">
 <div id="cut-off">@if(layout.silent().isPresent())
-<p class="band"><span role="alert">This region has not heard the others</span>@if(layout.silent().get().toSeconds() > 0) for at least ${Words.duration(layout.silent().get())}@endif. <span role="alert">What you see may be old. For a rollback or another change, open the console of another region.</span></p>
+<p class="band"><span role="alert">This region has not heard the others</span>@if(layout.silent().get().toSeconds() > 0) for at least ${Words.duration(layout.silent().get())}@endif. <span role="alert">It is partitioned, or its disk hangs. What you see may be old. For a rollback or another change, open the console of another region.</span></p>
 @endif</div>
 ${content}
 </main>
 @if(layout.whole())
-<dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p class="note" id="ask-subject"></p><p id="ask-old" class="doubtful" role="alert" hidden></p><p id="ask-what"></p><div id="ask-versions" class="edits"></div>
+<dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p class="note" id="ask-subject"></p><p id="ask-old" class="doubtful" role="alert" hidden></p><p id="ask-what" translate="no"></p><div id="ask-versions" class="edits"></div>
 <fieldset id="ask-regions" hidden><legend>Regions</legend></fieldset>
 <label for="ask-words">Why</label><input id="ask-words" autocomplete="off" maxlength="1000">
 <p id="ask-fault" class="bad" role="alert"></p>

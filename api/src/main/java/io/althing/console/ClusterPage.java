@@ -118,7 +118,9 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
         return new Node(member, part, state.equals("up") ? "good" : "bad", state,
                 round.at().filter(at -> partitioned && !report.fenced())
                         .map(at -> at.minusMillis(report.leaderSilenceMillis())),
-                report.fenced() ? "its log says why" : partitioned ? "or longer, if it started then" : "",
+                report.fenced()
+                        ? "its log says why"
+                        : partitioned ? "or longer, if it started then; a disk that hangs looks the same" : "",
                 behind == 0
                         ? (state.equals("up") ? "none" : "unknown")
                         : behind + (behind == 1 ? " log entry" : " log entries"),

@@ -36,6 +36,7 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ public final class ConsoleResource implements Resource {
     private final LatestRequests requests;
     private final LateRates rates;
     private final NodeWatch nodes;
+    private final ApplyDelay delay = new ApplyDelay(System::nanoTime);
     private final PastRollouts past = new PastRollouts();
     private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
 
@@ -78,11 +80,12 @@ public final class ConsoleResource implements Resource {
         this.subjects = new StateSubjects(api.store());
         this.agents = agents;
         this.log = new LogWalk(search);
-        this.pages = new PageServer(api, agents, new Renames(log));
+        this.pages = new PageServer(api, agents, new Renames(log), this::age);
         this.policies = new PolicyPages(api.store(), log);
         this.requests = new LatestRequests(log, api.store());
         this.rates = new LateRates(history);
-        this.nodes = agents.nodes(() -> NodeWatch.Report.of(api.store().status(), api.meters())).start();
+        this.nodes = agents.nodes(this::report);
+        nodes.start();
     }
 
     @Override
@@ -109,7 +112,7 @@ public final class ConsoleResource implements Resource {
         pages.page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
                 (state, layout) -> Optional.of(layout), this::cluster));
         routes.plain(HttpMethod.GET, NodeWatch.PATH, call -> Future.succeededFuture(
-                Answer.ok(call.wire().json(NodeWatch.Report.of(api.store().status(), api.meters())))));
+                Answer.ok(call.wire().json(report()))));
         pages.page(routes, "/console/audit", this::audit);
         pages.page(routes, "/console/audit/:index", this::entry);
         pages.bind(routes);
@@ -314,5 +317,15 @@ public final class ConsoleResource implements Resource {
     @Override
     public void close() {
         nodes.close();
+    }
+
+    private NodeWatch.Report report() {
+        StoreStatus status = api.store().status();
+        return NodeWatch.Report.of(status, age(status), api.meters());
+    }
+
+    private Duration age(StoreStatus status) {
+        delay.appliedElsewhere(nodes.furthest());
+        return delay.age(status);
     }
 }

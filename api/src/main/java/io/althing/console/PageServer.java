@@ -13,6 +13,7 @@ import io.althing.registry.Table;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
+import io.althing.store.StoreStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -47,9 +48,11 @@ final class PageServer {
     private final ApiContext api;
     private final AgentPages agents;
     private final Renames renames;
+    private final Function<StoreStatus, Duration> age;
     private final SharedPages shared = new SharedPages();
 
-    PageServer(ApiContext api, AgentPages agents, Renames renames) {
+    PageServer(ApiContext api, AgentPages agents, Renames renames, Function<StoreStatus, Duration> age) {
+        this.age = age;
         this.renames = renames;
         this.api = api;
         this.agents = agents;
@@ -104,7 +107,8 @@ final class PageServer {
     }
 
     private PageLayout layout(String title, String section, Actor actor) {
-        return PageLayout.of(title, section, api.region(), actor, api.store().status());
+        StoreStatus status = api.store().status();
+        return PageLayout.of(title, section, api.region(), actor, status, age.apply(status));
     }
 
     private boolean mayRead(Actor actor) {

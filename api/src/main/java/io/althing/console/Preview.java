@@ -83,7 +83,7 @@ record Preview(RegistryState state, Actor reader) {
             case Outcome.Rejected refused ->
                 " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
                         ? refused.rejection().detail()
-                        : refused.rejection().detail().replaceFirst("\\. .*", "")
+                        : refused.rejection().detail().replaceFirst("\\. (?!Not confirmed yet).*", "")
                                 + (served(model) ? ". To name a version, press \"Roll back\" beside it." : "."));
             case Outcome.Accepted accepted -> {
                 var back = events(accepted, Event.ModelRolledBack.class).filter(event -> event.model().equals(model))

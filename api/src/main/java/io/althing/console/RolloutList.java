@@ -170,8 +170,16 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                         .allMatch(region -> rollout.scope().stream().map(Region::value).anyMatch(region::equals))
                 && search.get("state").stream().allMatch(words -> Stream.of(Standing.values())
                         .anyMatch(each -> Words.of(each).equals(words) && (each.states.contains(rollout.state())
-                                || (each == Standing.ROLLED_BACK && quarantine(state, rollout).isPresent()))))
+                                || (each == Standing.ROLLED_BACK
+                                        && (quarantine(state, rollout).isPresent() || leftRegion(state, rollout))))))
                 && fitsModel(state, rollout);
+    }
+
+    /** Whether the chosen region has left a rollout that went on without it. */
+    private boolean leftRegion(RegistryState state, Rollout rollout) {
+        return rollout.state() != State.ABORTED && search.get("region")
+                .flatMap(region -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region)))
+                .filter(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK).isPresent();
     }
 
     /** The words of the search that are parts of the id. A short one, such as v2, is in many ids by chance. */

@@ -304,10 +304,11 @@ async function unseenLoss(button) {
   return now.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:|will not escalate/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
 }
 
+const named = words => words?.match(/As of now that is (\S+):/)?.[1];
+
 // A rollback without a version takes the newest, which may by now be somebody's fix. It is urgent, so it waits only a moment for the page.
 async function unseenVersion({dataset: {post, body}}) {
   if (!post.endsWith('/rollback') || JSON.parse(body).version) return undefined;
-  const named = words => words?.match(/As of now that is (\S+):/)?.[1];
   const shown = named(dialog.querySelector('#ask-what').textContent);
   const now = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, 1000))?.what;
   return named(now) && named(now) !== shown ? `By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}` : undefined;
@@ -352,7 +353,11 @@ async function send() {
   if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
-  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
+  // a node that is behind still forwards a rollback, and the leader would choose a version that this page has never shown
+  const unsure = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version && content.querySelector('#cut-off .band');
+  const version = unsure && named(dialog.querySelector('#ask-what').textContent);
+  if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
+  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {...sent, body, key: newKey()};
   const [request, button] = [sent, pressed];
