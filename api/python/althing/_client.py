@@ -85,6 +85,7 @@ class Client:
         `schema` is {"inputs": [{"name", "datatype", "shape"}], "outputs": [...]}; by default what the file declares.
         """
         path = f"/v1/models/{_segment(model)}"
+        seconds = math.inf if timeout is None or not wait else float(timeout)
         given = bool(schema)
         files, schema = _files.of_model(file, format, schema)
         if examples is not None:
@@ -110,7 +111,7 @@ class Client:
             error.args = (_explained(error, body, key),)
             raise
         self._gather(holders)
-        return self._ready(registered, holders, math.inf if timeout is None else timeout) if wait else registered
+        return self._ready(registered, holders, seconds) if wait else registered
 
     def _upload(self, file: _files.File) -> str | None:
         self._api.upload(file)

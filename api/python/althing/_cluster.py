@@ -129,7 +129,8 @@ def _path(written: str) -> Path:
 
 def read_text(file: Path) -> str:
     try:
-        return file.read_text(encoding="utf-8-sig", errors="replace")
+        saved = file.read_bytes()
+        return saved.decode("utf-16" if saved[:2] in (b"\xff\xfe", b"\xfe\xff") else "utf-8-sig", errors="replace")
     except OSError as error:
         raise InvalidInput(f"{file} cannot be read: {error.strerror}") from None
 

@@ -151,6 +151,11 @@ class ClientTest(unittest.TestCase):
         client.create_model(self.model)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
 
+    def test_a_file_may_be_saved_by_powershell(self):
+        self.client_of(US["api"])
+        (self.folder / "tokens.json").write_text(json.dumps(TOKENS), encoding="utf-16")
+        self.assertRaises(althing.NotFound, althing.Client(self.folder).version, self.model, "v1")
+
     def test_a_token_file_may_be_empty_while_it_is_replaced(self):
         self.client_of(US["api"])
         (self.folder / "tokens.json").write_text(json.dumps(TOKENS))
