@@ -277,7 +277,7 @@ public final class Althing {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 if (cause instanceof OutOfMemoryError) {
                     return "this needs more than the " + (Runtime.getRuntime().maxMemory() >> 20)
-                            + " MiB of memory it may use; allow more with ALTHING_JVM_OPTS=-Xmx2g";
+                            + " MiB of memory it may use; allow more with ALTHING_JVM_OPTS=-Xmx2g, or shorten a list of models or versions with --limit";
                 }
                 if (cause instanceof LinkageError) {
                     return libraries(cause);
