@@ -59,6 +59,9 @@ class Client:
         except AlreadyExists:
             if not if_missing:
                 raise
+            with contextlib.suppress(AlthingError):
+                if owner and (kept := self._api.get(f"/v1/models/{_segment(model)}")["owner"]) != owner:
+                    warnings.warn(f"{model} exists, and keeps its owner {kept!r}", stacklevel=2)
 
     def register(
         self,

@@ -298,7 +298,8 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.NotPermitted, althing.Client(token=TOKENS["viewer"]).create_model, self.model)
         self.assertRaises(althing.InvalidInput, althing.Client(token="").create_model, self.model)
         self.client.create_model(self.model)
-        self.client.create_model(self.model, if_missing=True)
+        with self.assertWarnsRegex(UserWarning, "keeps its owner"):
+            self.client.create_model(self.model, owner="another team", if_missing=True)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
 
     def test_a_refusal_says_that_a_chosen_key_repeats_it(self):
