@@ -133,10 +133,6 @@ record Preview(RegistryState state, Actor reader) {
 
     /** Which of the versions that outlast its rollback would now return to this one; empty if none would. */
     String wayBack(ModelName model, List<VersionId> served, VersionId version, List<Region> regions) {
-        if (state.all(Table.TARGETS, model + "/").stream().flatMap(target -> target.canary().stream())
-                .anyMatch(canary -> canary.version().equals(version))) {
-            return "";
-        }
         if (!(outcome(new Command.RollbackModel(model, Optional.of(version), Optional.empty(), regions,
                 REASON)) instanceof Outcome.Accepted after)) {
             return "";

@@ -228,4 +228,14 @@ class PreviewTest {
         assertThat(Page.of("console/rollout.jte", RolloutPage.of(town.state(), id, FRAME).orElseThrow()))
                 .contains("Approved by bob by chatops");
     }
+
+    @Test
+    void a_rollback_of_a_canary_says_that_it_is_also_the_way_back() {
+        Town plain = Town.serving();
+        plain.live(Town.V2);
+        plain.advance(plain.rollout(Town.V1, Town.AP), Town.AP);
+
+        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words(Town.V1))
+                .contains("A rollback of v2 would now return to v1");
+    }
 }
