@@ -211,7 +211,7 @@ public final class Althing {
 
     private static String unmatched(List<String> words, boolean group) {
         if (!group || words.isEmpty()) {
-            return "this is too much: '" + String.join(" ", words) + "'";
+            return "this command does not take '" + String.join(" ", words) + "'";
         }
         return "there is no command '" + words.getFirst() + "'"
                 + (words.getFirst().startsWith("-")
@@ -277,7 +277,7 @@ public final class Althing {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 if (cause instanceof OutOfMemoryError) {
                     return "this needs more than the " + (Runtime.getRuntime().maxMemory() >> 20)
-                            + " MiB of memory it may use; allow more with ALTHING_JVM_OPTS=-Xmx2g, or shorten a list of models or versions with --limit";
+                            + " MiB of memory it may use; allow more with ALTHING_JVM_OPTS=-Xmx8g, or shorten a list of models or versions with --limit";
                 }
                 if (cause instanceof LinkageError) {
                     return libraries(cause);
