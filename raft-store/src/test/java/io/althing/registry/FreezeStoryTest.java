@@ -225,6 +225,9 @@ class FreezeStoryTest {
         RolloutId id = town.rollout(V2, AP, EU);
         town.promote(id, AP);
         town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.PauseRollout(id, "a doubt"));
+        assertThat(
+                StepGates.told(town.state(), id, EU, StepGates.clock(town.state(), Town.NOON)).orElseThrow().detail())
+                .endsWith("abort " + id + " (that also undoes the promotion in ap-south)");
         var fix = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V3, List.of(), "");
 
         assertThat(town.refused(OPERATOR, fix).detail())

@@ -8,6 +8,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import java.time.Instant;
 import java.util.List;
@@ -113,5 +114,19 @@ public final class Questions {
                 event.region(),
                 p -> p.found(question.finding(), at.index()).passed(p.step(), true, p.lastCheck(), at.index())));
         draft.delete(Table.QUESTIONS, key);
+    }
+
+    /** A wait that offers an abort names the regions where it would take the version from all users. */
+    static StepGates.Wait withCostOfAbort(RegistryState state, RolloutId id, StepGates.Wait wait) {
+        List<String> promoted = state.get(Table.ROLLOUTS, id.value())
+                .filter(rollout -> !wait.rule().equals("monitoring")
+                        && wait.detail().endsWith("althing rollout abort " + id))
+                .stream()
+                .flatMap(rollout -> Rollbacks.parts(state, rollout).stream()).filter(RegionRollout::full)
+                .map(part -> part.region().value()).toList();
+        return promoted.isEmpty()
+                ? wait
+                : new StepGates.Wait(wait.rule(),
+                        wait.detail() + " (that also undoes the promotion in " + String.join(", ", promoted) + ")");
     }
 }

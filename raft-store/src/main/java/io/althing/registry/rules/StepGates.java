@@ -74,7 +74,7 @@ public final class StepGates {
                         ? Freezes.wait(state, place.rollout(), place.part(), now.time())
                                 .map(frozen -> new Wait(FROZEN, frozen.detail() + ". " + wait.detail()))
                         : Questions.failing(state, place, wait))
-                .orElse(wait));
+                .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
     }
 
     /** What the registry's clock would say if it were asked now: the time of the log never goes back, so it may be ahead of the wall clock. */
