@@ -67,6 +67,8 @@ def _input_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
     wanted, lengths, datatype = list(tensor["shape"][1:]), _lengths(row), tensor["datatype"]
     if not values:
         return "is empty; leave that example out"
+    if len(values) != math.prod(lengths):
+        return "has lists of different lengths"
     sent = lengths + [1] * (len(wanted) - len(lengths))
     if len(sent) != len(wanted) or any(length not in (-1, given) for length, given in zip(wanted, sent)):
         return f"has the shape {lengths}, and the model reads {wanted}"

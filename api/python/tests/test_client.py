@@ -212,7 +212,7 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(("e1", "e1"), (version.version, version.lineage["trainer"]))
 
     def test_examples_that_no_region_can_send_are_refused(self):
-        for shape, rows, cause in (([], [1], "scalar input"), ([-1, -1], [[]], "is empty")):
+        for shape, rows, cause in (([], [1], "scalar input"), ([-1, -1], [[]], "is empty"), ([-1, 2], [[1, [2, 3]]], "different lengths")):
             schema = {side: [{"name": "x", "datatype": "FP32", "shape": shape}] for side in ("inputs", "outputs")}
             with self.assertRaisesRegex(althing.InvalidInput, cause):
                 _examples.as_file({"inputs": rows, "outputs": [1]}, schema, schema)
