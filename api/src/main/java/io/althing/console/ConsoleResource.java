@@ -36,7 +36,6 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,6 @@ public final class ConsoleResource implements Resource {
     private final LatestRequests requests;
     private final LateRates rates;
     private final NodeWatch nodes;
-    private final ApplyDelay delay = new ApplyDelay(System::nanoTime);
     private final PastRollouts past = new PastRollouts();
     private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
 
@@ -80,12 +78,11 @@ public final class ConsoleResource implements Resource {
         this.subjects = new StateSubjects(api.store());
         this.agents = agents;
         this.log = new LogWalk(search);
-        this.pages = new PageServer(api, agents, new Renames(log), this::age);
+        this.pages = new PageServer(api, agents, new Renames(log));
         this.policies = new PolicyPages(api.store(), log);
         this.requests = new LatestRequests(log, api.store());
         this.rates = new LateRates(history);
-        this.nodes = agents.nodes(this::report);
-        nodes.start();
+        this.nodes = agents.nodes(() -> NodeWatch.Report.of(api.store().status(), api.meters())).start();
     }
 
     @Override
@@ -112,7 +109,7 @@ public final class ConsoleResource implements Resource {
         pages.page(routes, "/console/cluster", context -> new Draft<>("cluster", "Cluster", "cluster",
                 (state, layout) -> Optional.of(layout), this::cluster));
         routes.plain(HttpMethod.GET, NodeWatch.PATH, call -> Future.succeededFuture(
-                Answer.ok(call.wire().json(report()))));
+                Answer.ok(call.wire().json(NodeWatch.Report.of(api.store().status(), api.meters())))));
         pages.page(routes, "/console/audit", this::audit);
         pages.page(routes, "/console/audit/:index", this::entry);
         pages.bind(routes);
@@ -317,15 +314,5 @@ public final class ConsoleResource implements Resource {
     @Override
     public void close() {
         nodes.close();
-    }
-
-    private NodeWatch.Report report() {
-        StoreStatus status = api.store().status();
-        return NodeWatch.Report.of(status, age(status), api.meters());
-    }
-
-    private Duration age(StoreStatus status) {
-        delay.appliedElsewhere(nodes.furthest());
-        return delay.age(status);
     }
 }

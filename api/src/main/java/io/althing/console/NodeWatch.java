@@ -51,15 +51,15 @@ final class NodeWatch implements AutoCloseable {
     /**
      * What a node says of itself.
      *
-     * @param leaderSilenceMillis or the time for which it has not applied what it heard, if that is longer
+     * @param leaderSilenceMillis the {@link StoreStatus#age} of its state
      * @param disk in words; empty if it does not say
      * @param diskFree in bytes, as is {@code diskSize}; both 0 if it does not say
      * @param certificateEnds in seconds of the epoch; 0 if it has none, or does not say
      */
     public record Report(String node, long appliedIndex, long leaderSilenceMillis, boolean fenced, String disk,
             long diskFree, long diskSize, long certificateEnds) {
-        static Report of(StoreStatus status, Duration age, MeterRegistry figures) {
-            return new Report(status.node().value(), status.appliedIndex(), age.toMillis(),
+        static Report of(StoreStatus status, MeterRegistry figures) {
+            return new Report(status.node().value(), status.appliedIndex(), status.age().toMillis(),
                     status.fenced(),
                     figure(figures, "althing.disk.low").map(low -> low > 0 ? "nearly full" : "has room").orElse(""),
                     whole(figures, "althing.disk.free"), whole(figures, "althing.disk.size"),
@@ -95,11 +95,6 @@ final class NodeWatch implements AutoCloseable {
         this.started = clock.instant();
         this.last = new Round(Optional.empty(), Map.of(), Map.of(), started);
         this.asking = CompletableFuture.completedFuture(last);
-    }
-
-    /** The highest index that any node is known to have applied. */
-    long furthest() {
-        return last.heard().values().stream().mapToLong(heard -> heard.report().appliedIndex()).max().orElse(0);
     }
 
     /** Begins to ask while nobody looks. */

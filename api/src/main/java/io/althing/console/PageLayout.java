@@ -32,8 +32,8 @@ public record PageLayout(String title, String section, Region region, Actor acto
         models = List.copyOf(models);
     }
 
-    static PageLayout of(String title, String section, Region region, Actor actor, StoreStatus status, Duration age) {
-        return new PageLayout(title, section, region, actor, Optional.of(age)
+    static PageLayout of(String title, String section, Region region, Actor actor, StoreStatus status) {
+        return new PageLayout(title, section, region, actor, Optional.of(status.age())
                 .filter(silence -> status.leader().isEmpty() || silence.compareTo(USUAL) > 0), true, List.of());
     }
 

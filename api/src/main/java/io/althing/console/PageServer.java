@@ -13,7 +13,6 @@ import io.althing.registry.Table;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;
-import io.althing.store.StoreStatus;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -48,11 +47,9 @@ final class PageServer {
     private final ApiContext api;
     private final AgentPages agents;
     private final Renames renames;
-    private final Function<StoreStatus, Duration> age;
     private final SharedPages shared = new SharedPages();
 
-    PageServer(ApiContext api, AgentPages agents, Renames renames, Function<StoreStatus, Duration> age) {
-        this.age = age;
+    PageServer(ApiContext api, AgentPages agents, Renames renames) {
         this.renames = renames;
         this.api = api;
         this.agents = agents;
@@ -75,6 +72,8 @@ final class PageServer {
             }
         });
         routes.stream(HttpMethod.GET, "/console/assets/:file", Assets::send);
+        page(routes, "/console/*", context -> new Draft<>("nothing", "Nothing", "", (state, layout) -> Optional.empty(),
+                Function.identity()));
     }
 
     <T> void page(Routes routes, String path, Function<RoutingContext, Draft<T>> draft) {
@@ -107,8 +106,7 @@ final class PageServer {
     }
 
     private PageLayout layout(String title, String section, Actor actor) {
-        StoreStatus status = api.store().status();
-        return PageLayout.of(title, section, api.region(), actor, status, age.apply(status));
+        return PageLayout.of(title, section, api.region(), actor, api.store().status());
     }
 
     private boolean mayRead(Actor actor) {

@@ -87,6 +87,9 @@ final class HealthResource implements Resource {
         if (status.leader().isEmpty() || status.leaderSilence().compareTo(bounds.readySilence()) > 0) {
             reasons.add("no leader was heard of for " + status.leaderSilence().toMillis() + " ms (bound "
                     + bounds.readySilence().toMillis() + ")");
+        } else if (status.age().compareTo(bounds.readySilence()) > 0) {
+            reasons.add("this node is " + status.age().toMillis() + " ms behind the leader (bound "
+                    + bounds.readySilence().toMillis() + "); it is catching up, or its disk hangs");
         }
         long lag = status.lastIndex() - status.appliedIndex();
         if (lag > bounds.readyLag()) {

@@ -129,10 +129,10 @@ public final class ClusterTokens implements Authenticator, AutoCloseable {
     /** The store counts the leader's silence from the node's start at most. */
     private Contact measure() {
         StoreStatus status = store.status();
-        if (status.leader().isPresent() && status.leaderSilence().compareTo(USUAL_SILENCE) <= 0) {
+        if (status.leader().isPresent() && status.age().compareTo(USUAL_SILENCE) <= 0) {
             return Contact.PRESENT;
         }
-        return status.leaderSilence().compareTo(ALONE) <= 0 ? Contact.INTERRUPTED : Contact.LOST;
+        return status.age().compareTo(ALONE) <= 0 ? Contact.INTERRUPTED : Contact.LOST;
     }
 
     @Override

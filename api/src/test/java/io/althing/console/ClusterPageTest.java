@@ -42,7 +42,8 @@ class ClusterPageTest extends OverviewSetUp {
             @Override
             public StoreStatus status() {
                 StoreStatus s = super.status();
-                return new StoreStatus(members.get(1), s.leader(), false, 1, 40, 40, Duration.ZERO, s.auditSize(),
+                return new StoreStatus(members.get(1), s.leader(), false, 1, 40, 40, Duration.ZERO, Duration.ZERO,
+                        s.auditSize(),
                         s.chainDigest(), s.members(), s.levels(), false);
             }
         }, Settings.on("127.0.0.1", 0).with(Anonymous.EVERYTHING));

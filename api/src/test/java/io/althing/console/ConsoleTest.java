@@ -60,8 +60,8 @@ class ConsoleTest {
                 StoreStatus s = super.status();
                 return CUT_OFF.get()
                         ? new StoreStatus(s.node(), s.leader(), s.leads(), s.term(), s.lastIndex(), s.appliedIndex(),
-                                Duration.ofSeconds(42), s.auditSize(), s.chainDigest(), s.members(), s.levels(),
-                                s.fenced())
+                                Duration.ZERO, Duration.ofSeconds(42), s.auditSize(), s.chainDigest(), s.members(),
+                                s.levels(), false)
                         : s;
             }
         };

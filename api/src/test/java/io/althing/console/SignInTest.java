@@ -110,7 +110,8 @@ class SignInTest {
     void an_address_that_cannot_be_one_gets_a_page_and_no_json(@TempDir Path data) throws IOException {
         try (TestRegion region = closed(data)) {
             String session = signIn(region, Town.OPERATOR.id(), "");
-            for (String path : new String[]{"rollouts/1", "audit/x", "audit/9007199254740993"}) {
+            for (String path : new String[]{"rollouts/1", "modles", "models/a/b/c", "audit/x",
+                    "audit/9007199254740993"}) {
                 assertThat(answer(region, "GET /console/" + path, session)).contains("There is nothing here");
             }
         }

@@ -271,7 +271,8 @@ class WebhooksTest {
             public StoreStatus status() {
                 StoreStatus s = super.status();
                 return new StoreStatus(s.node(), s.leader(), true, term.get(), s.lastIndex(), s.appliedIndex(),
-                        s.leaderSilence(), s.auditSize(), s.chainDigest(), s.members(), s.levels(), s.fenced());
+                        s.leaderSilence(), s.age(), s.auditSize(), s.chainDigest(), s.members(), s.levels(),
+                        s.fenced());
             }
 
             @Override
@@ -308,7 +309,8 @@ class WebhooksTest {
             public StoreStatus status() {
                 StoreStatus s = super.status();
                 return new StoreStatus(s.node(), s.leader(), true, believed.get(), s.lastIndex(), s.appliedIndex(),
-                        s.leaderSilence(), s.auditSize(), s.chainDigest(), s.members(), s.levels(), s.fenced());
+                        s.leaderSilence(), s.age(), s.auditSize(), s.chainDigest(), s.members(), s.levels(),
+                        s.fenced());
             }
 
             @Override

@@ -65,7 +65,8 @@ class ReplicaCheckTest {
         return new ForwardingStore(memory) {
             @Override
             public StoreStatus status() {
-                return new StoreStatus(A, Optional.of(A), true, 1, 7, 7, Duration.ZERO, 0, Sha256.of("a"),
+                return new StoreStatus(A, Optional.of(A), true, 1, 7, 7, Duration.ZERO, Duration.ZERO, 0,
+                        Sha256.of("a"),
                         voters.stream().map(node -> new StoreStatus.MemberStatus(node, node.value(), true)).toList(),
                         new Levels(2, 2), false);
             }

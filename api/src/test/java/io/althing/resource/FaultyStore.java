@@ -33,6 +33,7 @@ final class FaultyStore extends ForwardingStore {
 
     private volatile Optional<RuntimeException> failure = Optional.empty();
     private volatile Duration silence = Duration.ZERO;
+    private volatile Duration delay = Duration.ZERO;
     private volatile boolean formed = true;
     private volatile boolean behind;
     private volatile Optional<List<StoreStatus.MemberStatus>> members = Optional.empty();
@@ -51,6 +52,10 @@ final class FaultyStore extends ForwardingStore {
 
     void fail(RuntimeException why) {
         failure = Optional.of(why);
+    }
+
+    void applyDelay(Duration since) {
+        delay = since;
     }
 
     void silence(Duration since) {
@@ -74,6 +79,7 @@ final class FaultyStore extends ForwardingStore {
     void heal() {
         members = Optional.empty();
         behind = false;
+        delay = Duration.ZERO;
         formed = true;
         failure = Optional.empty();
         silence = Duration.ZERO;
@@ -109,6 +115,7 @@ final class FaultyStore extends ForwardingStore {
     public StoreStatus status() {
         StoreStatus s = super.status();
         return new StoreStatus(s.node(), s.leader(), s.leads(), s.term(), s.lastIndex(), s.appliedIndex(), silence,
+                silence.plus(delay),
                 s.auditSize(), s.chainDigest(), members.orElse(s.members()), s.levels(), s.fenced());
     }
 }

@@ -118,6 +118,14 @@ class NodeTest {
     }
 
     @Test
+    void a_node_that_hears_the_leader_and_applies_nothing_is_not_ready() {
+        faulty.applyDelay(Duration.ofSeconds(60));
+        Reply behind = region.anyone().get("/readyz");
+        assertThat(behind.status()).isEqualTo(503);
+        assertThat(behind.json().getString("detail")).contains("60000 ms behind the leader");
+    }
+
+    @Test
     void a_node_is_ready_unless_something_speaks_against_it() {
         assertThat(region.anyone().get("/readyz").status()).isEqualTo(200);
         faulty.silence(Duration.ofSeconds(60));

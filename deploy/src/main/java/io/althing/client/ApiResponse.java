@@ -56,7 +56,7 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         return this;
     }
 
-    /** How long the region had not heard from a leader when it answered from its own state; else zero. */
+    /** How old the state may be if the region answered from its own; else zero. */
     public Duration age() {
         return Duration.ofMillis(headers.firstValueAsLong("Althing-Staleness-Ms").orElse(0));
     }

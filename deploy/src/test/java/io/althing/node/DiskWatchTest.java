@@ -51,7 +51,7 @@ class DiskWatchTest {
         List<Status.MemberStatus> members = List.of(member("a", true), member("b", true), member("c", true),
                 member("learner", false));
         return new Status(new NodeId("a"), role, Optional.empty(), 1, new Status.Positions(1, 1, 1), members,
-                Duration.ZERO, false);
+                Duration.ZERO, Duration.ZERO, false);
     }
 
     private static Status.MemberStatus member(String name, boolean voter) {

@@ -10,6 +10,7 @@ final class NodeView {
     private final AtomicLong leadingTerm = new AtomicLong();
     private final AtomicLong snapshotIndex = new AtomicLong();
     private final AtomicLong leaderHeardNanos;
+    private final ApplyDelay delay = new ApplyDelay();
 
     NodeView(long nowNanos) {
         leaderHeardNanos = new AtomicLong(nowNanos);
@@ -50,6 +51,10 @@ final class NodeView {
 
     void leaderHeard(long nowNanos) {
         leaderHeardNanos.set(nowNanos);
+    }
+
+    ApplyDelay delay() {
+        return delay;
     }
 
     long leaderHeardNanos() {

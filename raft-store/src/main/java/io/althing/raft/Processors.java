@@ -60,6 +60,7 @@ final class Processors {
             if (request.getTerm() >= view.term()) {
                 view.termSeen(request.getTerm());
                 view.leaderHeard(nanos.getAsLong());
+                view.delay().committed(request.getCommittedIndex(), nanos.getAsLong());
             }
             return super.processRequest0(service, log.heard(request),
                     new RpcRequestClosure(new Confirming(done.getRpcCtx(), () -> confirmed(service, request, done)),

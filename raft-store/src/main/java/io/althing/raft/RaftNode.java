@@ -147,7 +147,7 @@ public final class RaftNode<R> {
         }
         return new Status(config.self().node(), stopping ? Status.Role.STOPPED : Status.Role.STARTING, Optional.empty(),
                 0,
-                new Status.Positions(0, 0, machine.appliedIndex()), List.of(), Duration.ZERO, false);
+                new Status.Positions(0, 0, machine.appliedIndex()), List.of(), Duration.ZERO, Duration.ZERO, false);
     }
 
     /** On the leader: adds a started, empty node without a vote. Completes when the log says so; catching up goes on. */

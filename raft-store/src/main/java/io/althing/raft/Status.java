@@ -15,11 +15,17 @@ import java.util.Optional;
  * @param members all members this node knows of, voters first
  * @param sinceLeader how long ago the leader was last heard, for labelling stale reads; zero on the leader, which counts as heard until
  *        it steps down, at most 1.5 election timeouts after losing its quorum
+ * @param applyDelay for how long the oldest entry that is not applied here has been known as committed
  * @param fenced whether a fatal error has stopped this node
  */
 public record Status(NodeId self, Role role, Optional<Member> leader, long term, Positions positions,
         List<MemberStatus> members,
-        Duration sinceLeader, boolean fenced) {
+        Duration sinceLeader, Duration applyDelay, boolean fenced) {
+
+    /** How old the state of this node may be. */
+    public Duration age() {
+        return applyDelay.compareTo(sinceLeader) > 0 ? applyDelay : sinceLeader;
+    }
 
     /** What the node is doing. */
     public enum Role {

@@ -31,7 +31,9 @@ final class StatusReport {
         Duration age = role == Status.Role.LEADER
                 ? Duration.ZERO
                 : Duration.ofNanos(Math.max(0, moment.nanos() - view.leaderHeardNanos()));
-        return new Status(self.node(), role, leader, term, positions(node, moment.applied()), List.copyOf(members), age,
+        Status.Positions positions = positions(node, moment.applied());
+        return new Status(self.node(), role, leader, term, positions, List.copyOf(members), age,
+                view.delay().after(positions.applied(), moment.nanos()),
                 view.fenced());
     }
 

@@ -14,13 +14,15 @@ import java.util.Optional;
  * @param lastIndex the last index in this node's log
  * @param appliedIndex the last index applied here
  * @param leaderSilence time since this node last had proof of a leader with a quorum; zero on the leader
+ * @param age how old the state may be: that silence, or the time for which a committed entry has not been applied, if that is longer
  * @param auditSize entries in the audit log here
  * @param chainDigest digest chained over everything applied, equal on every replica at equal index
  * @param levels the feature level of the cluster as applied here, and of this node's build
  * @param fenced whether the node stopped serving after a fault
  */
 public record StoreStatus(NodeId node, Optional<NodeId> leader, boolean leads, long term, long lastIndex,
-        long appliedIndex, Duration leaderSilence, long auditSize, Sha256 chainDigest, List<MemberStatus> members,
+        long appliedIndex, Duration leaderSilence, Duration age, long auditSize, Sha256 chainDigest,
+        List<MemberStatus> members,
         Levels levels, boolean fenced) {
     public StoreStatus {
         members = List.copyOf(members);

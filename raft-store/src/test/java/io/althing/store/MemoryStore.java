@@ -116,7 +116,7 @@ public final class MemoryStore implements RegistryStore {
     @Override
     public StoreStatus status() {
         return new StoreStatus(node, Optional.of(node), true, 1, applier.appliedIndex(), applier.appliedIndex(),
-                Duration.ZERO, applier.auditSize(), applier.chainDigest(),
+                Duration.ZERO, Duration.ZERO, applier.auditSize(), applier.chainDigest(),
                 List.of(new StoreStatus.MemberStatus(node, "memory", true)), applier.levels(), halted);
     }
 

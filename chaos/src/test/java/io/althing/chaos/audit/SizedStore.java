@@ -18,7 +18,8 @@ final class SizedStore extends ForwardingStore {
     public StoreStatus status() {
         StoreStatus real = super.status();
         return new StoreStatus(real.node(), real.leader(), real.leads(), real.term(), real.lastIndex(),
-                real.appliedIndex(), real.leaderSilence(), auditSize.getAsLong(), real.chainDigest(), real.members(),
+                real.appliedIndex(), real.leaderSilence(), real.age(), auditSize.getAsLong(), real.chainDigest(),
+                real.members(),
                 real.levels(), real.fenced());
     }
 }

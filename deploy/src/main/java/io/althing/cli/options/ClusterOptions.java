@@ -161,7 +161,7 @@ public final class ClusterOptions {
         ApiResponse answer = client.newest(ApiRequest.get(path + "?consistency=local"));
         if (answer.stale()) {
             progress("this may be out of date: " + answer.region() + " answers, and has not heard from a leader for "
-                    + answer.age().toSeconds() + " s");
+                    + answer.age().toSeconds() + " s, or is that far behind it");
         }
         return answer;
     }

@@ -146,7 +146,7 @@ public final class JraftStore implements RegistryStore {
 
     private <T> Read<T> local(Function<RegistryState, T> query) {
         Status now = node.status();
-        return read(query, now.term(), now.sinceLeader());
+        return read(query, now.term(), now.age());
     }
 
     private <T> Read<T> read(Function<RegistryState, T> query, long term, Duration age) {
@@ -208,7 +208,8 @@ public final class JraftStore implements RegistryStore {
         List<StoreStatus.MemberStatus> members = now.members().stream()
                 .map(m -> new StoreStatus.MemberStatus(m.member().node(), m.member().toString(), m.voter())).toList();
         return new StoreStatus(now.self(), now.leader().map(Member::node), now.role() == Status.Role.LEADER, now.term(),
-                now.positions().last(), applied.index(), now.sinceLeader(), auditSize, applied.digest(), members,
+                now.positions().last(), applied.index(), now.sinceLeader(), now.age(), auditSize, applied.digest(),
+                members,
                 applier.levels(), now.fenced());
     }
 

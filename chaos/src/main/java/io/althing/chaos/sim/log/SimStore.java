@@ -248,7 +248,8 @@ public final class SimStore implements RegistryStore {
                 .map(r -> new StoreStatus.MemberStatus(r.node(), r.name(), true)).toList();
         return new StoreStatus(replica.node(), replica.leader().map(NodeId::new),
                 replica.up() && replica.leads(), replica.term(), replica.disk().last(), machine.index(),
-                Duration.ofNanos(replica.silence()), machine.applier().auditSize(), machine.applier().chainDigest(),
+                Duration.ofNanos(replica.silence()), Duration.ofNanos(replica.silence()), machine.applier().auditSize(),
+                machine.applier().chainDigest(),
                 members, machine.applier().levels(), false);
     }
 
