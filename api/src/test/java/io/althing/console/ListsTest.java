@@ -275,4 +275,16 @@ class ListsTest {
         assertThat(page("/console/models/digits")).contains("/console/models/digits.paying\"", "plan is gold or pro");
         assertThat(page("/console/models/digits.paying")).contains("/console/models/digits\"", "plan is gold or pro");
     }
+
+    @Test
+    void a_region_that_left_a_rollout_finds_it_as_rolled_back() {
+        Moves.agreeOnPoliciesThatAskForApproval(region);
+        region.propose(Town.OPERATOR,
+                new Command.RequestRollout(new RolloutId(id(1)), Town.DIGITS, Town.V2, List.of(Town.AP, Town.EU), ""));
+        region.propose(Town.OPERATOR, new Command.RollbackModel(Town.DIGITS, Optional.of(Town.V2), Optional.empty(),
+                List.of(Town.EU), "not here"));
+
+        assertThat(listed("/console/rollouts?state=rolled+back&region=eu-west")).containsExactly(id(1));
+        assertThat(listed("/console/rollouts?state=rolled+back&region=ap-south")).isEmpty();
+    }
 }

@@ -202,4 +202,20 @@ class ReplicationTest {
                     .withCauseInstanceOf(ProposeFailure.Stopped.class);
         }
     }
+
+    @Test
+    void a_follower_that_hears_the_leader_and_applies_nothing_knows_that_its_state_is_old() {
+        try (RaftTestCluster cluster = RaftTestCluster.of(3, dir).startSteady()) {
+            String leader = cluster.awaitLeader();
+            String follower = cluster.awaitFollower();
+            synchronized (cluster.machine(follower)) {
+                cluster.put(leader, "r1", "a", "1");
+                await("an age above the leader's silence", () -> {
+                    Status status = cluster.node(follower).status();
+                    return status.age().minus(status.sinceLeader()).toMillis() > 100;
+                });
+            }
+            await("the delay's end", () -> cluster.node(follower).status().applyDelay().isZero());
+        }
+    }
 }
