@@ -21,7 +21,9 @@ final class LongWaits {
         Map<String, String> steps = new HashMap<>();
         whole.path("parts").forEach(part -> steps.put(Views.text(part, "region"), Views.text(part, "step")));
         Map<String, String> lines = new HashMap<>();
-        whole.path("waits").propertyStream().filter(wait -> RULES.contains(Views.text(wait.getValue(), "rule")))
+        whole.path("waits").propertyStream()
+                .filter(wait -> RULES.contains(Views.text(wait.getValue(), "rule"))
+                        || Views.text(wait.getValue(), "detail").startsWith(wait.getKey() + " is frozen "))
                 .forEach(wait -> {
                     String detail = Views.text(wait.getValue(), "detail");
                     lines.put(wait.getKey() + " " + steps.get(wait.getKey()) + " "

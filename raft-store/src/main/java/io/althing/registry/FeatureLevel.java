@@ -180,7 +180,10 @@ public final class FeatureLevel {
     /** From this level on, a silent region does not become absent for a rollout that is frozen there. */
     public static final int FROZEN_SILENCE = 33;
 
-    private static final int OF_BUILD = Math.max(FROZEN_SILENCE, CommandRules.newest(Command.class));
+    /** From this level on, a frozen region that already serves a rollout's version keeps its confirmed target. */
+    public static final int KEPT_TARGETS = 34;
+
+    private static final int OF_BUILD = Math.max(KEPT_TARGETS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -195,14 +195,29 @@ class FreezeStoryTest {
     }
 
     @Test
-    void a_frozen_region_may_confirm_its_last_step_after_its_maintenance() {
+    void a_rollout_does_not_wait_for_a_frozen_region_that_serves_its_version() {
         town.promote(town.rollout(V2, AP), AP);
         frozen(List.of(AP));
         RolloutId id = town.rollout(V2, AP, Town.US);
         town.advance(id, AP);
+        assertThat(town.target(AP).confirmed()).isTrue();
+
+        town.promote(id, Town.US);
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_frozen_region_may_confirm_its_last_step_after_its_maintenance() {
+        town.promote(town.rollout(V2, AP), AP);
+        RolloutId id = town.rollout(V2, AP, Town.US);
+        town.advance(id, AP);
+        frozen(List.of(AP));
         town.promote(id, Town.US);
         town.passes(301_000);
         town.passes(301_000);
+        assertThat(
+                StepGates.told(town.state(), id, AP, StepGates.clock(town.state(), Town.NOON)).orElseThrow().detail())
+                .contains("frozen until", "has been silent").doesNotContain("althing rollback");
         town.confirm(AP);
 
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);

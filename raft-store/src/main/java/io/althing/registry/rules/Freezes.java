@@ -158,11 +158,12 @@ final class Freezes {
     /** The freeze that ends last among those that keep the region from giving the version to more users. */
     static Optional<Freeze> holding(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
         boolean moves = part.compares() || (part.open() && !part.previous().equals(Optional.of(rollout.version())));
-        return moves
-                ? Freeze.active(state, at).stream()
-                        .filter(freeze -> freeze.holds(state, rollout.model(), part.region()))
-                        .max(Comparator.comparing(Freeze::until))
-                : Optional.empty();
+        return moves ? longest(state, rollout, part, at) : Optional.empty();
+    }
+
+    private static Optional<Freeze> longest(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
+        return Freeze.active(state, at).stream().filter(freeze -> freeze.holds(state, rollout.model(), part.region()))
+                .max(Comparator.comparing(Freeze::until));
     }
 
     /** The models for which a freeze that holds the rollout must be lifted. */
@@ -174,11 +175,30 @@ final class Freezes {
     }
 
     static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
-        return holding(state, rollout, part, at).map(freeze -> new StepGates.Wait(StepGates.FROZEN, part.region()
+        return holding(state, rollout, part, at)
+                .map(freeze -> new StepGates.Wait(StepGates.FROZEN, words(state, rollout, part, freeze)));
+    }
+
+    /** Another wait, with the freeze that follows it or that lets it last. For people only. */
+    static Optional<StepGates.Wait> beside(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait,
+            Instant at) {
+        Rollout rollout = place.rollout();
+        RegionRollout part = place.part();
+        if (wait.rule().equals("unconfirmed") && part.full()) {
+            return longest(state, rollout, part, at).flatMap(freeze -> Silence.warning(state, part.region())
+                    .map(silent -> new StepGates.Wait(wait.rule(), words(state, rollout, part, freeze) + ". "
+                            + (part.compares() ? "" : silent + ". ") + wait.detail())));
+        }
+        return wait(state, rollout, part, at).filter(frozen -> wait.rule().equals("validation"))
+                .map(frozen -> new StepGates.Wait(frozen.rule(), frozen.detail() + ". " + wait.detail()));
+    }
+
+    private static String words(RegistryState state, Rollout rollout, RegionRollout part, Freeze freeze) {
+        return part.region()
                 + " is frozen until " + freeze.until() + " by " + freeze.by() + " ("
                 + DecisionContext.brief(freeze.reason(), LONGEST_REASON)
                 + "); to lift that for this model: althing unfreeze "
-                + freeze.id() + " --models " + String.join(",", covered(state, freeze, rollout, part))));
+                + freeze.id() + " --models " + String.join(",", covered(state, freeze, rollout, part));
     }
 
     /** Why the model's next rollout may not begin: it would end a monitoring, and so move the users of its holdback. */

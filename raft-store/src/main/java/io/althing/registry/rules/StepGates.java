@@ -70,10 +70,8 @@ public final class StepGates {
     /** The wait as people are told it. No decision depends on it. */
     public static Optional<Wait> told(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
-                .flatMap(place -> wait.rule().equals("validation")
-                        ? Freezes.wait(state, place.rollout(), place.part(), now.time())
-                                .map(frozen -> new Wait(FROZEN, frozen.detail() + ". " + wait.detail()))
-                        : Questions.failing(state, place, wait))
+                .flatMap(place -> Freezes.beside(state, place, wait, now.time())
+                        .or(() -> Questions.failing(state, place, wait)))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
     }
 
@@ -268,7 +266,10 @@ public final class StepGates {
         Rollout rollout = place.rollout();
         return place.part().region() + " has not confirmed yet that it serves " + rollout.version() + " at "
                 + BasisPoints.percent(place.part().weightBasisPoints())
-                + "; if its agent stays away, " + leave(state, place);
+                + (FeatureLevel.agreed(state) >= FeatureLevel.KEPT_TARGETS
+                        && Rollbacks.hasFromEarlier(state, rollout, place.part().region())
+                                ? "; that was its stable version before this rollout"
+                                : "; if its agent stays away, " + leave(state, place));
     }
 
     /** A region that cannot serve its stable version confirms no canary, however long the rollout waits. */
