@@ -8,6 +8,7 @@
 @endfor
 <button>Search</button></form>
 <section>@if(page.entries().isEmpty() && page.next().isPresent())<p class="empty">None among the entries searched so far.</p>
+@elseif(page.entries().isEmpty() && page.search().from().isPresent())<p class="empty">No older entry matches.</p>
 @elseif(page.entries().isEmpty() && !page.search().wanted().isEmpty())<p class="empty">No entry matches. Each field takes a whole name, not a part of it.</p>@else
 @template.console.story(entries = page.entries())@endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">Older entries</a></p>@endif</section>

@@ -87,3 +87,7 @@ write("masked", [node("Mul", ["x", "z"], ["y"])], [tensor(name, T.FLOAT, ["n", "
       tensor("y", T.FLOAT, ["n", "length"]))
 write("extended", [node("Add", ["x", "z"], ["sum"]), node("Log", ["sum"], ["y"])], [tensor("z", T.FLOAT, ["n", 1]), column],
       tensor("y", T.FLOAT, ["n", 1]), tensor("sum", T.FLOAT, ["n", 1]))
+leaf = {f"nodes_{name}": [0] for name in ("treeids", "nodeids", "featureids", "truenodeids", "falsenodeids")}
+write("three-targets", [node("TreeEnsembleRegressor", ["x"], ["y"], domain=ML, n_targets=3, nodes_modes=["LEAF"], nodes_values=[0.0], **leaf,
+                             target_treeids=[0] * 3, target_nodeids=[0] * 3, target_ids=[0, 1, 2], target_weights=[1.0, 2.0, 3.0])],
+      [column], tensor("y", T.FLOAT, ["n", 1]))

@@ -355,7 +355,7 @@ async function send() {
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
   // a node that is behind still forwards a rollback, and the leader would choose a version that this page has never shown
   const unsure = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version && content.querySelector('#cut-off .band');
-  const version = unsure && named(dialog.querySelector('#ask-what').textContent);
+  const version = (sent.unsettled && sent.body && post.endsWith('/rollback') && JSON.parse(sent.body).version) || unsure && named(dialog.querySelector('#ask-what').textContent);
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once

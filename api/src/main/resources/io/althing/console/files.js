@@ -118,6 +118,23 @@ async function tables(file, graph) {
   return classes;
 }
 
+// The outputs of trees with several targets, and their number: skl2onnx declares one column for them.
+async function treeWidths(file, graph) {
+  const widths = new Map();
+  for (const range of graph[1] ?? []) {
+    const node = await file.fields(range);
+    const operator = await file.text(node[4]?.[0]);
+    let width = ['Identity', 'Cast'].includes(operator) && widths.get(await file.text(node[1]?.[0]));
+    // the long attributes hold the trees
+    for (const each of operator === 'TreeEnsembleRegressor' ? (node[5] ?? []).filter(({from, to}) => to - from < 32) : []) {
+      const attribute = await file.fields(each);
+      if (await file.text(attribute[1]?.[0]) === 'n_targets') width = attribute[3]?.[0];
+    }
+    if (width > 1) widths.set(await file.text(node[2]?.[0]), width);
+  }
+  return widths;
+}
+
 // Without a datatype or a shape where the file gives none.
 async function tensor(file, range, classes) {
   const value = await file.fields(range);
@@ -138,7 +155,7 @@ function withAnyRows({inputs, outputs}) {
   return {inputs, outputs};
 }
 
-// Its inputs and outputs, and the other files in which it keeps weights; undefined if it is not ONNX.
+// Its inputs and outputs, the other files in which it keeps weights, and the outputs whose declared width was corrected; undefined if it is not ONNX.
 export async function onnx(model) {
   try {
     const file = new Messages(model);
@@ -156,7 +173,10 @@ export async function onnx(model) {
     const inputs = [], outputs = [];
     for (const range of graph[11] ?? []) inputs.push(await tensor(file, range, classes));
     for (const range of graph[12] ?? []) outputs.push(await tensor(file, range, classes));
-    return outputs.length ? {schema: withAnyRows({inputs: inputs.filter(({name}) => !constants.has(name)), outputs}), weights: [...weights]} : undefined;
+    const widths = await treeWidths(file, graph);
+    const misdeclared = outputs.filter(({name, shape}) => widths.has(name) && shape?.[1] === 1);
+    for (const {name, shape} of misdeclared) shape[1] = widths.get(name);
+    return outputs.length ? {schema: withAnyRows({inputs: inputs.filter(({name}) => !constants.has(name)), outputs}), weights: [...weights], ...misdeclared.length && {misdeclared}} : undefined;
   } catch (fault) {
     if (fault instanceof RangeError) return undefined;
     throw fault;

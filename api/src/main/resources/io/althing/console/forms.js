@@ -226,11 +226,14 @@ async function newVersion() {
     if (!isOnnx() || !form.elements.files.files.length) return;
     note.textContent = 'Reading the file…';
     try {
-      const {file, schema} = await inspect();
+      const {file, schema, misdeclared = []} = await inspect();
       if (turn !== turns) return;
       const described = registered ? likeRegistered(schema, registered) : schema;
+      // as the command registers them, so that its versions can follow this one
+      const open = misdeclared.filter(output => described.outputs.includes(output)).map(({name, shape}) =>
+        `The output ${name} has ${shape.splice(1, 1, -1)} columns, and the file declares 1. With -1, a later version with another width is not refused.`);
       const text = written(described);
-      const warning = registered && schemaWarning(described, registered, served);
+      const warning = [...open, registered && schemaWarning(described, registered, served)].filter(Boolean).join(' ');
       // an edit stays while the file says the same
       if (text !== offered || !field('ioSchema')) form.elements.ioSchema.value = offered = text;
       note.className = warning ? 'doubtful' : 'note';

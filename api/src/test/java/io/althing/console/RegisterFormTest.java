@@ -66,6 +66,8 @@ class RegisterFormTest {
             assertThat(warning(browser, "[1, -1]", "ab")).isEmpty();
             assertThat(warning(browser, "[-1, 4]", "ab")).contains("cannot be rolled out");
             assertThat(warning(browser, "[-1, -1]", "ba")).contains("another order");
+            browser.choose("[name=files]", model.resolveSibling("three-targets.onnx").toAbsolutePath().normalize());
+            browser.await("document.body.innerText.includes('has 3 columns, and the file declares 1')");
             requireSchemaOfAFileThatIsStillRead(browser, model);
         }
     }
