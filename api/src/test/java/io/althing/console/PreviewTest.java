@@ -12,6 +12,7 @@ import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
 import io.althing.registry.Papers;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import java.util.List;
@@ -237,5 +238,16 @@ class PreviewTest {
 
         assertThat(Recall.of(plain.state(), DIGITS, FRAME).words(Town.V1))
                 .contains("A rollback of v2 would now return to v1");
+    }
+
+    @Test
+    void taking_the_first_wave_out_of_a_request_ends_it_and_says_so() {
+        Town plain = Town.serving(1);
+        RolloutId id = plain.requests(Town.V2, Town.US, Town.EU);
+
+        assertThat(new Preview(plain.state(), Town.OPERATOR).rollback(DIGITS, Optional.of(Town.V2), List.of(Town.US)))
+                .contains("eu-west leaves the rollout too", "The rollout of digits v2 ends");
+        plain.does(Town.OPERATOR, plain.rollback(Optional.of(Town.V2), Town.US));
+        assertThat(plain.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
     }
 }

@@ -264,7 +264,7 @@ class NamedWayBackStoryTest {
         town.does(OPERATOR, new Command.RequestRollout(next, DIGITS, V2, List.of(), "better"));
         town.does(OPERATOR, town.rollback(Optional.of(V2), AP, US));
         assertThat(town.part(next, AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
-        assertThat(town.part(next, EU).phase()).isEqualTo(RegionRollout.Phase.WAITING);
+        assertThat(town.part(next, EU).why()).contains("no region of a wave before promoted");
     }
 
     @Test

@@ -158,4 +158,18 @@ class RegionalRollbackStoryTest {
         town.doesAt(APPROVER, town.rollout(id).revision(),
                 new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
     }
+
+    @Test
+    void an_approval_ends_no_monitoring_for_a_rollout_that_cannot_begin() {
+        town = Town.serving(p -> monitoring(requiring(p)), g -> g);
+        RolloutId first = town.rollout(V2, AP, Town.US);
+        List.of(AP, Town.US).forEach(region -> town.promote(first, region));
+        RolloutId next = town.requests(V2, EU);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+
+        assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()),
+                new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, "")).toString())
+                .contains("no region of this rollout can begin", "requires that ap-south");
+        assertThat(town.rollout(first).state()).isEqualTo(Rollout.State.MONITORING);
+    }
 }

@@ -149,7 +149,7 @@ public final class Approvals {
                 : Optional.empty();
         return Succession.refusal(context, rollout).or(() -> full).orElseGet(() -> {
             start(story, context, rollout);
-            return StartGates.mutual(story.state(), rollout)
+            return StartGates.mutual(story.state(), rollout).or(() -> Stranded.atApproval(story, context, rollout.id()))
                     .map(why -> DecisionContext.notNow("requires",
                             why + ". End this rollout first: althing rollout abort " + rollout.id()))
                     .orElseGet(story::accepted);

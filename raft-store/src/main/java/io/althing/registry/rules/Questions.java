@@ -122,7 +122,9 @@ public final class Questions {
                 .filter(rollout -> !wait.rule().equals("monitoring")
                         && wait.detail().endsWith("althing rollout abort " + id))
                 .stream()
-                .flatMap(rollout -> Rollbacks.parts(state, rollout).stream()).filter(RegionRollout::full)
+                .flatMap(rollout -> Rollbacks.parts(state, rollout).stream())
+                .filter(part -> part.full()
+                        && !part.previous().equals(state.get(Table.ROLLOUTS, id.value()).map(Rollout::version)))
                 .map(part -> part.region().value()).toList();
         return promoted.isEmpty()
                 ? wait

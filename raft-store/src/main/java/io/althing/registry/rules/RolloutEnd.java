@@ -7,7 +7,6 @@ import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -49,6 +48,7 @@ public final class RolloutEnd {
         var story = new PendingEvents(context);
         story.addAll(events);
         for (RolloutId id : concerned) {
+            Stranded.beforeApproval(story, id, events);
             List<Event> next = next(story.state(), id);
             while (!next.isEmpty()) {
                 story.addAll(next);
@@ -264,7 +264,7 @@ public final class RolloutEnd {
             return List.of();
         }
         if (parts.stream().anyMatch(RegionRollout::open)) {
-            return hopeless(state, rollout, parts);
+            return Stranded.next(state, rollout, parts);
         }
         List<RegionRollout> back = back(parts);
         if (back.size() == parts.size()) {
@@ -307,32 +307,6 @@ public final class RolloutEnd {
                 .toList();
     }
 
-    /** Regions that wait for what cannot come any more leave the rollout. */
-    private static List<Event> hopeless(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        List<RegionRollout> judges = parts.stream().filter(p -> !p.unjudged(rollout.version())).toList();
-        List<Region> back = back(parts).stream().map(RegionRollout::region).toList();
-        boolean refused = !judges.isEmpty() && judges.stream().allMatch(p -> back.contains(p.region()));
-        String left = FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
-                ? "left the rollout"
-                : "rolled the version back";
-        for (RegionRollout part : parts.stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING).toList()) {
-            RegionPolicy.Gates gates = ModelPolicies.of(state, rollout, part).gates();
-            boolean alone = refused || gates.requires().stream()
-                    .anyMatch(r -> back.contains(r) && !Departure.waived(state, rollout.id(), r));
-            Optional<String> why = alone
-                    ? Optional.of("waited for " + names(back) + ", which " + left)
-                    : StartGates.skew(state, rollout, gates.maxVersionSkew(), part.region())
-                            .or(() -> StartGates.unproven(state, rollout, part).filter(wave -> today(state)))
-                            .filter(cause -> StartGates.hold(state, rollout, part))
-                            .or(() -> StartGates.withdrawn(state, rollout, part, gates.requires()));
-            if (why.isPresent()) {
-                return List.of(new Event.RegionRolledBack(rollout.id(), part.region(), false, false, part.lastCheck(),
-                        why.get()));
-            }
-        }
-        return List.of();
-    }
-
     /** A version that failed once and now serves everywhere may be gone back to again. */
     static Stream<Event> cleared(RegistryState state, Rollout rollout, String why) {
         boolean everywhere = state.all(Table.REGIONS, "").stream().allMatch(
@@ -344,7 +318,7 @@ public final class RolloutEnd {
                 .map(v -> new Event.VersionCleared(rollout.model(), rollout.version(), why));
     }
 
-    private static List<RegionRollout> back(List<RegionRollout> parts) {
+    static List<RegionRollout> back(List<RegionRollout> parts) {
         return parts.stream().filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK).toList();
     }
 

@@ -1,0 +1,90 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
+import java.util.List;
+import java.util.Optional;
+
+/** Regions that wait in a rollout for what cannot come any more. */
+final class Stranded {
+    private Stranded() {}
+
+    /** The first such region leaves. What other regions serve may still change before an approval. */
+    static List<Event> next(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
+        List<RegionRollout> judges = parts.stream().filter(p -> !p.unjudged(rollout.version())).toList();
+        List<Region> back = RolloutEnd.back(parts).stream().map(RegionRollout::region).toList();
+        boolean refused = !judges.isEmpty() && judges.stream().allMatch(p -> back.contains(p.region()));
+        String left = FeatureLevel.agreed(state) >= FeatureLevel.LEAVING
+                ? "left the rollout"
+                : "rolled the version back";
+        boolean begun = rollout.state() != Rollout.State.AWAITING_APPROVAL;
+        for (RegionRollout part : parts.stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING).toList()) {
+            RegionPolicy.Gates gates = ModelPolicies.of(state, rollout, part).gates();
+            boolean alone = refused || gates.requires().stream()
+                    .anyMatch(r -> back.contains(r) && !Departure.waived(state, rollout.id(), r));
+            Optional<String> why = alone
+                    ? Optional.of("waited for " + RolloutEnd.names(back) + ", which " + left)
+                    : StartGates.skew(state, rollout, gates.maxVersionSkew(), part.region()).filter(skew -> begun)
+                            .or(() -> StartGates.unproven(state, rollout, part)
+                                    .filter(wave -> FeatureLevel.agreed(state) >= FeatureLevel.RULES))
+                            .filter(cause -> StartGates.hold(state, rollout, part))
+                            .or(() -> StartGates.withdrawn(state, rollout, part, gates.requires())
+                                    .filter(gone -> begun));
+            if (why.isPresent()) {
+                return List.of(new Event.RegionRolledBack(rollout.id(), part.region(), false, false, part.lastCheck(),
+                        why.get()));
+            }
+        }
+        return List.of();
+    }
+
+    /** They leave together with a region that a person takes out of a request. */
+    static void beforeApproval(PendingEvents story, RolloutId id, List<Event> events) {
+        if (FeatureLevel.agreed(story.state()) < FeatureLevel.KEPT_TARGETS
+                || events.stream()
+                        .noneMatch(e -> e instanceof Event.ModelRolledBack || e instanceof Event.ServingStopped)) {
+            return;
+        }
+        events.stream().filter(Event.RegionRolledBack.class::isInstance).map(Event.RegionRolledBack.class::cast)
+                .filter(left -> left.rollout().equals(id)).findFirst()
+                .ifPresent(left -> story.state().get(Table.ROLLOUTS, id.value())
+                        .filter(rollout -> rollout.state() == Rollout.State.AWAITING_APPROVAL).ifPresent(rollout -> {
+                            if (allLeave(story, rollout)) {
+                                story.add(new Event.RolloutMoved(id, Rollout.State.ABORTED,
+                                        "no region can begin without " + left.region() + ": " + left.why()));
+                            }
+                        }));
+    }
+
+    /** Why the rollout, which the story has just approved, would end the one before and then take no step. */
+    static Optional<String> atApproval(PendingEvents story, DecisionContext context, RolloutId id) {
+        boolean endsFormer = story.events().stream()
+                .anyMatch(e -> e instanceof Event.RolloutMoved moved && !moved.rollout().equals(id));
+        var trial = new PendingEvents(context);
+        trial.addAll(story.events());
+        return trial.state().get(Table.ROLLOUTS, id.value())
+                .filter(rollout -> context.follows(FeatureLevel.KEPT_TARGETS) && endsFormer && allLeave(trial, rollout))
+                .map(rollout -> "no region of this rollout can begin"
+                        + (trial.events().getLast() instanceof Event.RegionRolledBack left
+                                ? " (" + left.region() + ": " + left.why() + ")"
+                                : ""));
+    }
+
+    private static boolean allLeave(PendingEvents story, Rollout rollout) {
+        while (true) {
+            List<RegionRollout> parts = Rollbacks.parts(story.state(), rollout);
+            List<Event> leaving = next(story.state(), rollout, parts);
+            if (leaving.isEmpty()) {
+                return RolloutEnd.back(parts).size() == parts.size();
+            }
+            story.addAll(leaving);
+        }
+    }
+}
