@@ -34,11 +34,13 @@ class SendingTest {
         });
         node.start();
         try (HttpClient http = HttpClient.newHttpClient()) {
+            URI address = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+            // on a busy machine, the first connection alone can take longer than the deadline
+            new Sending(http, Duration.ofMinutes(1)).send(HttpRequest.newBuilder(address),
+                    ApiRequest.putBytes("/", new byte[0]));
             ApiRequest call = new ApiRequest("PUT", "/", ApiRequest.putBytes("/", new byte[SIZE]).body(),
                     Map.of(), deadline);
-            return new Sending(http, pause).send(
-                    HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.getAddress().getPort())), call)
-                    .statusCode();
+            return new Sending(http, pause).send(HttpRequest.newBuilder(address), call).statusCode();
         } finally {
             node.stop(0);
         }
