@@ -54,6 +54,9 @@ public record MetricColumns(List<String> names, boolean more) {
         var exact = new BigDecimal(value);
         int whole = exact.precision() - exact.scale();
         BigDecimal rounded = exact.round(new MathContext(whole > LONGEST_TEXT ? DIGITS : Math.max(DIGITS, whole)));
-        return rounded.precision() == exact.precision() ? value : rounded.toString();
+        if (rounded.precision() == exact.precision()) {
+            return value;
+        }
+        return whole > 0 && whole <= LONGEST_TEXT ? rounded.toPlainString() : rounded.toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import io.althing.catalog.ModelEntry;
+import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntry;
 import io.althing.history.Happened;
 import io.althing.history.SuccessRate;
@@ -85,7 +86,10 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     }
 
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
-        Recall recall = Recall.of(state, name, layout);
+        return of(state, name, layout, Recall.of(state, name, layout));
+    }
+
+    static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout, Recall recall) {
         return ModelEntry.find(state, name)
                 .map(model -> new ModelPage(layout.about(state, name), recall,
                         RegionButton.of(new Preview(state, layout.actor()), name, recall),
@@ -169,6 +173,13 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     public Optional<VersionChoice> choice() {
         List<String> names = versions.stream().map(each -> each.version().version().value()).toList();
         return names.stream().findFirst().flatMap(newest -> VersionChoice.around(model().name(), names, more, newest));
+    }
+
+    /** A version that regions may return to has the button only where the page knows what its loss would mean. */
+    public boolean offersQuarantine(VersionEntry entry) {
+        return entry.quarantine().isEmpty() && !entry.stages().regions().isEmpty()
+                && (recall.stopped() || entry.stages().overall() == Stage.ROLLED_BACK
+                        || recall.effects().containsKey(Optional.of(entry.version().version())));
     }
 
     /** Whether any region is to serve a version. */

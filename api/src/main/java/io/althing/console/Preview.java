@@ -84,7 +84,7 @@ record Preview(RegistryState state, Actor reader) {
                 " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
                         ? refused.rejection().detail()
                         : refused.rejection().detail().replaceFirst("\\. (?!Not confirmed yet).*", "")
-                                + (served(model) ? ". To name a version, press \"Roll back\" beside it." : "."));
+                                + buttons(model, refused.rejection()));
             case Outcome.Accepted accepted -> {
                 var back = events(accepted, Event.ModelRolledBack.class).filter(event -> event.model().equals(model))
                         .findFirst();
@@ -101,6 +101,15 @@ record Preview(RegistryState state, Actor reader) {
                         + broken(model, accepted);
             }
         };
+    }
+
+    /** The buttons that stand for the commands in a refusal. */
+    private String buttons(ModelName model, Rejection refusal) {
+        if (refusal.detail().contains(". To quarantine it: ")) {
+            return ". To quarantine it, press \"Quarantine\" beside it."
+                    + (served(model) ? " If another version does harm, press \"Roll back\" beside that." : "");
+        }
+        return served(model) ? ". To name a version, press \"Roll back\" beside it." : ".";
     }
 
     /** The rollouts that a stop in these regions would end in all of theirs, and the models that would lose a component. */

@@ -157,7 +157,13 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                         Relative.madeFrom(state, version, List.of(), true, time -> true), Optional.empty(), List.of(),
                         List.of()))
                 .toList();
-        return ModelPage.of(state, model, layout).filter(known -> names.size() > 1 || fault.isEmpty())
+        Recall recall = Recall.of(state, model, layout);
+        for (Column column : columns) {
+            if (!column.entry().stages().regions().isEmpty()) {
+                recall = recall.with(new Preview(state, layout.actor()), model, column.version().version());
+            }
+        }
+        return ModelPage.of(state, model, layout, recall).filter(known -> names.size() > 1 || fault.isEmpty())
                 .map(known -> new VersionsPage(known, columns,
                         Optional.of(new VersionChoice(model, List.of(), true, names.getFirst(), names.getLast())),
                         fault));

@@ -15,6 +15,8 @@ let showing = false;
 let tag = '';
 let asked = 0;
 let answered = Date.now();
+// A hidden tab or a sleeping machine asks nothing, and then does not know when the node fell silent.
+let firstUnanswered;
 // a link stays active after it was dragged
 let dragged = false;
 addEventListener('dragstart', () => { dragged = true; });
@@ -99,6 +101,7 @@ function name(encoded, roles) {
 async function show() {
   if (showing || document.hidden) return;
   showing = true;
+  firstUnanswered ??= Date.now();
   // what agents say of a running analysis is no event, so the page's tag does not tell of it
   const known = ++asked % 2 && content.querySelector('.figures article') ? '' : tag;
   let refusal;
@@ -130,12 +133,14 @@ async function show() {
       if (!still() || content.querySelector('form.form')) tag = answer.headers.get('ETag') ?? '';
     }
     answered = Date.now();
+    firstUnanswered = undefined;
     silence.hidden = true;
   } catch {
     const since = when(new Date(answered));
     const words = refusal
       ? `This node has not renewed the page since ${since}, so what you see may be old. It says: `
-      : `This node has not answered since ${since}. What you see may be old: open the console of another region.`;
+      : firstUnanswered - answered > PATIENCE ? `This node does not answer. What you see is as of ${since}: open the console of another region.`
+        : `This node has not answered since ${since}. What you see may be old: open the console of another region.`;
     // screen readers say each change, and a refusal may name a new time or request each second
     if ((silence.hidden || !silence.textContent.startsWith(words)) && Math.abs(Date.now() - answered) > 2 * PAUSE) {
       silence.textContent = words + (refusal ?? '');
@@ -209,10 +214,16 @@ function ask(button) {
 
 const servedButtons = () => [...content.querySelectorAll('td .stop[data-post$="/rollback"]')];
 
-// Where the node would not choose a version, each served one is a click away.
-function offerVersions({what}) {
-  dialog.querySelector('#ask-versions').replaceChildren(...(what?.includes('To name a version, press "Roll back"') ? servedButtons() : [])
-    .map(button => Object.assign(button.cloneNode(), {textContent: `Roll back ${JSON.parse(button.dataset.body).version}`})));
+// The button for a version of which a refusal says that it is rolled back, but not quarantined.
+function quarantineButtons(refusal) {
+  return [...content.querySelectorAll('td button[data-post$="/rollback"]:not(.stop)')]
+    .filter(button => refusal.includes(` ${JSON.parse(button.dataset.body).version} is already rolled back or stopped`));
+}
+
+// Where the node would not choose a version, each one that may be meant is a click away.
+function offerVersions({what = ''}) {
+  dialog.querySelector('#ask-versions').replaceChildren(...[...quarantineButtons(what), ...what.includes('press "Roll back" beside') ? servedButtons() : []]
+    .map(button => Object.assign(button.cloneNode(), {textContent: `${button.textContent} ${JSON.parse(button.dataset.body).version}`})));
 }
 
 // What is changed after the press would not be sent.
@@ -389,7 +400,7 @@ async function send() {
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);
   const done = answer?.ok && said;
-  const outcome = done && takenBack(post, said, JSON.parse(body));
+  const outcome = done && takenBack(post, said, JSON.parse(body), button);
   // the dialog may belong to another button by now
   if (sent !== request) {
     if (!done) alert(`Your earlier "${button.textContent}": ${failure(answer, said, request.unsettled)}`);
@@ -415,6 +426,13 @@ async function send() {
 
 // The node takes back no second version unless it is named. Asking anew empties the reason, so pressing twice does not name it either.
 function offerServed(refusal) {
+  const [quarantine] = quarantineButtons(refusal);
+  if (quarantine) {
+    ask(quarantine);
+    dialog.querySelector('#ask-fault').textContent = refusal.replace(/\. To quarantine it: .*/,
+      '. To quarantine it, say why and press "Quarantine". If another version does harm, cancel and press "Roll back" beside that');
+    return;
+  }
   const buttons = servedButtons();
   const only = buttons.length === 1 && JSON.parse(buttons[0].dataset.body).version;
   const offered = only && !refusal.includes(` ${only} is already`);
@@ -446,7 +464,7 @@ function leaveOnlyClose() {
 const followed = segments => segments ? ` These segments followed: ${segments.join(', ')}.` : '';
 
 // What is to be said of a rollback, an abort or a stop; undefined for any other change.
-function takenBack(post, said, wanted) {
+function takenBack(post, said, wanted, button) {
   const chosen = !wanted.version;
   const [, , , model, act] = post.split('/');
   const {version, regions, remaining, segments, scope} = said;
@@ -466,8 +484,9 @@ function takenBack(post, said, wanted) {
   if (act !== 'rollback') return undefined;
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
     + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT` : '';
+  const done = button.matches('.stop') ? `rolled back in ${regions.join(', ')}` : 'quarantined';
   return {
-    result: `${version} is rolled back in ${regions.join(', ')}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
+    result: `${version} is ${done}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
     kept, stays: chosen || kept || segments, asked: mayStillServe(model, version, concerned, segments),
   };
 }

@@ -56,6 +56,28 @@ class EndedRolloutTest {
     }
 
     @Test
+    void a_version_can_be_quarantined_on_its_own_page_which_names_the_lost_rollback_target() {
+        Moves.replace(region, Town.V2, Town.EU);
+        assertThat(page("/console/models/digits/versions/v1")).contains(QUARANTINE,
+                "A rollback of v2 would now return to v1");
+        assertThat(page("/console/models/digits/versions/v2")).doesNotContain(QUARANTINE);
+        assertThat(page("/console/models/digits")).doesNotContain(QUARANTINE);
+    }
+
+    @Test
+    void the_models_page_offers_the_quarantine_of_a_version_that_was_rolled_back_in_one_region() {
+        Moves.takeBackInOneRegion(region, Town.V3, Town.EU);
+        assertThat(page("/console/models/digits")).containsOnlyOnce(QUARANTINE).contains("To quarantine it, press");
+    }
+
+    @Test
+    void the_models_page_offers_the_quarantine_of_a_stopped_version() {
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "harm"));
+        Moves.confirm(region, Town.EU);
+        assertThat(page("/console/models/digits")).containsOnlyOnce(QUARANTINE);
+    }
+
+    @Test
     void a_succeeded_rollout_is_found_by_its_later_rollback() {
         Moves.replace(region, Town.V2, Town.EU);
         rollBack("v2");

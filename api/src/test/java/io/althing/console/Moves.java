@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** What people, the controller and the regions' agents do in a cluster. */
 final class Moves {
@@ -50,6 +51,15 @@ final class Moves {
                     Papers.evidence(step + 1, 0), true, Town.signed(place)));
             moved(region, id, place, step + 2);
         }
+    }
+
+    /** Registers the version, makes it a canary in the region, and rolls it back there alone, which quarantines nothing. */
+    static void takeBackInOneRegion(TestRegion region, VersionId version, Region place) {
+        register(region, version);
+        rollOut(region, version, "[\"" + place + "\"]", place, 0);
+        region.propose(Town.OPERATOR,
+                new Command.RollbackModel(Town.DIGITS, Optional.of(version), Optional.empty(), List.of(place), "harm"));
+        confirm(region, place);
     }
 
     static void moved(TestRegion region, String rollout, Region place, int step) {

@@ -55,6 +55,26 @@ class OpenTabTest {
     }
 
     @Test
+    void a_tab_that_asked_nothing_for_an_hour_does_not_date_the_outage() throws Exception {
+        signInTo("/console/cluster");
+
+        browser.value("""
+                const [plain, now] = [fetch, Date.now];
+                window.fetch = (to, how) => {
+                    window.fetch = () => Promise.reject();
+                    Object.defineProperty(document, 'hidden', {value: true, configurable: true});
+                    return plain(to, how);
+                };
+                document.querySelector('#silence').hidden = false;
+                window.wake = () => { Date.now = () => now() + 3_600_000; delete document.hidden; };
+                0""");
+        browser.await("document.hidden && document.querySelector('#silence').hidden");
+        browser.value("wake()");
+
+        browser.await("document.body.innerText.includes('This node does not answer. What you see is as of')");
+    }
+
+    @Test
     void a_form_works_that_appears_after_a_sign_in_in_another_tab() throws Exception {
         browser.open(region.base().resolve("/console/signin?next=/console/freeze#" + Town.APPROVER.id()).toString());
         browser.await("location.pathname === '/console/freeze' && document.readyState === 'complete'");

@@ -238,11 +238,12 @@ class RollbackDialogTest {
     }
 
     @Test
-    void a_stopped_version_can_be_quarantined() throws Exception {
-        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "harm"));
-        Moves.confirm(region, Town.AP);
-        press(Town.OPERATOR.id(), MODEL, "Quarantine");
-        confirmUntil("document.querySelector('[data-post$=\"/v2/lift-quarantine\"]')");
+    void the_emergency_rollback_leads_to_the_quarantine_of_a_version_that_has_left_its_region() throws Exception {
+        Moves.takeBackInOneRegion(region, Town.V3, Town.AP);
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        confirmUntil("document.querySelector('#ask-ok').textContent === 'Quarantine'");
+        browser.type("#ask-words", "harm");
+        confirmUntil("document.querySelector('[data-post$=\"/v3/lift-quarantine\"]')");
     }
 
     @Test
