@@ -36,6 +36,11 @@ class FreezeStoryTest {
         return command.freeze();
     }
 
+    private void validateIn(Region region) {
+        town.agrees(Papers.regionPolicy(region).with(new RegionPolicy.Validation(Sha256.of("recorded"),
+                List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))))));
+    }
+
     private String refusedStep(RolloutId id, Region region, int step) {
         return town.refused(Town.CONTROLLER, new Command.AdvanceRegion(id, region, step)).detail();
     }
@@ -194,9 +199,13 @@ class FreezeStoryTest {
         assertThat(Silence.needed(town.state())).containsExactly(EU);
     }
 
-    @Test
-    void a_rollout_does_not_wait_for_a_frozen_region_that_serves_its_version() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_rollout_does_not_wait_for_a_frozen_region_that_serves_its_version(boolean validates) {
         town.promote(town.rollout(V2, AP), AP);
+        if (validates) {
+            validateIn(AP);
+        }
         frozen(List.of(AP));
         RolloutId id = town.rollout(V2, AP, Town.US);
         town.advance(id, AP);
@@ -225,8 +234,7 @@ class FreezeStoryTest {
 
     @Test
     void a_freeze_is_named_while_the_region_validates_the_version() {
-        town.agrees(Papers.regionPolicy(AP).with(new RegionPolicy.Validation(Sha256.of("recorded"),
-                List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))))));
+        validateIn(AP);
         frozen(List.of());
         RolloutId id = town.rollout(V2, AP);
 

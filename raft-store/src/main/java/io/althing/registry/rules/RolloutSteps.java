@@ -72,7 +72,7 @@ final class RolloutSteps {
                 : weight == PolicyRules.FULL ? RegionRollout.Phase.PROMOTED : RegionRollout.Phase.CANARY;
         var advanced = new Event.RegionAdvanced(rollout.id(), region, step, weight, context.agreed(), phase);
         if (phase == RegionRollout.Phase.PROMOTED) {
-            return keepsTarget(context, place) ? List.of(advanced) : List.of(advanced, stable(rollout, region));
+            return keepsTarget(context.state(), place) ? List.of(advanced) : List.of(advanced, stable(rollout, region));
         }
         boolean mirrored = next instanceof RegionPolicy.Step.Mirror;
         var share = new CanaryShare(rollout.id(), rollout.version(), weight, rollout.saltIn(region),
@@ -82,11 +82,11 @@ final class RolloutSteps {
                 "step " + step + ": " + BasisPoints.percent(weight) + (mirrored ? " mirrored" : "")));
     }
 
-    /** A frozen region may be down, and would not confirm again what it serves already. */
-    private static boolean keepsTarget(DecisionContext context, Place place) {
-        return context.follows(FeatureLevel.KEPT_TARGETS)
-                && Silence.allowed(context.state(), place.rollout(), place.part())
-                && context.state().get(Table.TARGETS, Table.key(place.rollout().model(), place.part().region())).filter(
+    /** A frozen region may be down, and would neither try nor confirm again what it serves already. */
+    static boolean keepsTarget(RegistryState state, Place place) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.KEPT_TARGETS
+                && Silence.allowed(state, place.rollout(), place.part())
+                && state.get(Table.TARGETS, Table.key(place.rollout().model(), place.part().region())).filter(
                         t -> t.canary().isEmpty() && t.fault().isEmpty() && t.serving(place.rollout().version()))
                         .isPresent();
     }

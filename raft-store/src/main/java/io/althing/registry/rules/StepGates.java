@@ -99,7 +99,7 @@ public final class StepGates {
     }
 
     static Optional<Wait> next(RegistryState state, RolloutSteps.Place place, Clock now) {
-        Optional<Wait> first = standing(state, place).or(() -> validation(place));
+        Optional<Wait> first = standing(state, place).or(() -> validation(state, place));
         Optional<Wait> frozen = Freezes.wait(state, place.rollout(), place.part(), now.time());
         if (frozen.isPresent()) {
             return first.filter(wait -> !wait.rule().equals("monitoring") || !confirmed(state, place))
@@ -202,9 +202,9 @@ public final class StepGates {
                 : "";
     }
 
-    private static Optional<Wait> validation(RolloutSteps.Place place) {
+    private static Optional<Wait> validation(RegistryState state, RolloutSteps.Place place) {
         boolean due = place.part().phase() == RegionRollout.Phase.WAITING && !place.part().validated()
-                && place.policy().validation().isPresent();
+                && place.policy().validation().isPresent() && !RolloutSteps.keepsTarget(state, place);
         return due
                 ? wait("validation", place.part().region() + " tries " + place.rollout().version()
                         + " with recorded requests before it gets any traffic" + orAbort(place))
