@@ -17,7 +17,7 @@ from urllib.parse import quote
 from . import _examples, _files, _labels, _values, _watch
 from ._api import Api, Key
 from ._cluster import Cluster
-from ._errors import AlreadyExists, AlthingError, InvalidInput, Refused, RolloutFailed, TimedOut, Unavailable
+from ._errors import AlreadyExists, AlthingError, InvalidInput, NotFound, Refused, RolloutFailed, TimedOut, Unavailable
 from ._records import Json, Rollback, Rollout, Version, printable, rollout_of, version_of
 
 _POLL_SECONDS = 0.5
@@ -59,9 +59,15 @@ class Client:
         except AlreadyExists:
             if not if_missing:
                 raise
-            with contextlib.suppress(AlthingError):
-                if owner and (kept := self._api.get(f"/v1/models/{_segment(model)}")["owner"]) != owner:
-                    warnings.warn(f"{model} exists, and keeps its owner {kept!r}", stacklevel=2)
+            try:
+                kept = self._api.get(f"/v1/models/{_segment(model)}")["owner"]
+            except NotFound as error:
+                error.args = (f"{model} was there, and has been renamed or deleted since; try again, and not with the same key",)
+                raise
+            except AlthingError:
+                return
+            if owner and kept != owner:
+                warnings.warn(f"{model} exists, and keeps its owner {kept!r}", stacklevel=2)
 
     def register(
         self,
@@ -101,7 +107,7 @@ class Client:
             description=description,
             artifacts=[each.artifact() for each in sorted(files, key=lambda each: each.name)],
             ioSchema=schema,
-            lineage=_lineage(lineage or {}),
+            lineage=_lineage({} if lineage is None else lineage),
             metrics=_values.metrics({} if metrics is None else metrics),
         )
         with self._api.before_change(key):

@@ -85,8 +85,13 @@ def declared(source: object) -> Json:
 def _read(content: Path | bytes, schema: Json | None) -> tuple[list[str], Json]:
     if isinstance(content, bytes):
         return _described(content, schema)
-    with content.open("rb") as stream, mmap.mmap(stream.fileno(), 0, access=mmap.ACCESS_READ) as mapped:
-        return _described(mapped, schema)
+    with content.open("rb") as stream:
+        try:
+            mapped = mmap.mmap(stream.fileno(), 0, access=mmap.ACCESS_READ)
+        except OSError:  # some network and FUSE file systems map no files
+            return _described(stream.read(), schema)
+        with mapped:
+            return _described(mapped, schema)
 
 
 def _content(source: object) -> Path | bytes:

@@ -49,7 +49,10 @@ def booleans(rows: Any) -> Any:
 
 def encode(value: Any) -> bytes:
     """NaN stays NaN, which examples may hold."""
-    return json.dumps(value, default=_converted, separators=(",", ":")).encode()
+    try:
+        return json.dumps(value, default=_converted, separators=(",", ":")).encode()
+    except TypeError as error:
+        raise InvalidInput(f"a dict cannot be sent ({error}); in an example, give its values as a list") from None
 
 
 def _converted(value: Any) -> Any:

@@ -35,14 +35,14 @@ ROWS = [array.array("f", [0.06, -0.56, -0.02, 0.42]), array.array("f", [2.15, -1
 EXAMPLES = {"inputs": ROWS, "outputs": array.array("l", [0, 2])}
 
 
-def http(url, body, headers):
+def http(url, body, headers, method=None):
     """Status and body of a request that does not go through the client."""
     trust = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     trust.check_hostname = False
     trust.load_verify_locations(AUTHORITIES)
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=trust))
     try:
-        answer = opener.open(urllib.request.Request(url, body, {"Content-Type": "application/json", **headers}))
+        answer = opener.open(urllib.request.Request(url, body, {"Content-Type": "application/json", **headers}, method=method))
     except urllib.error.HTTPError as refusal:
         answer = refusal
     with answer:
@@ -302,6 +302,13 @@ class ClientTest(unittest.TestCase):
             self.client.create_model(self.model, owner="another team", if_missing=True)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
 
+    def test_a_model_that_is_gone_does_not_exist_by_an_old_key(self):
+        self.client.create_model(self.model)
+        self.client.create_model(self.model, if_missing=True, key=self.model)
+        headers = {"Authorization": "Bearer " + TOKENS["operator"], "If-Match": "*"}
+        self.assertLess(http(f"{US['api']}/v1/models/{self.model}", None, headers, "DELETE")[0], 300)
+        self.assertRaises(althing.NotFound, self.client.create_model, self.model, if_missing=True, key=self.model)
+
     def test_a_refusal_says_that_a_chosen_key_repeats_it(self):
         with self.assertRaisesRegex(althing.NotFound, "try again with another"):
             self.client.start_rollout(self.model, "v1", key=self.model)
@@ -446,6 +453,7 @@ class ClientTest(unittest.TestCase):
         for inputs, outputs, words in [
             (ROWS, [[0.2, 0.8]] * 2, "answers classes"),
             (ROWS, [{0: 1}] * 2, "holds a dict"),
+            (ROWS, [{Decimal(0): 1}] * 2, "give its values as a list"),
             ([row[1:] for row in ROWS], [0, 1], "the model reads"),
         ]:
             with self.assertRaisesRegex(althing.InvalidInput, words):
