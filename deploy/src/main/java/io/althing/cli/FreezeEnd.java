@@ -15,6 +15,7 @@ import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -85,6 +86,10 @@ final class FreezeEnd {
     static Optional<String> doubt(String variable, ZoneId taken) {
         if (variable.matches("GMT[+-]0?[1-9].*")) {
             return Optional.of("Java reads the sign in TZ the other way than your shell");
+        }
+        // the system knows only these three of Java's abbreviations; BST is Bangladesh
+        if (ZoneId.SHORT_IDS.containsKey(variable) && !List.of("EST", "MST", "HST").contains(variable)) {
+            return Optional.of("Java reads TZ=" + variable + " as " + taken);
         }
         // for what it cannot read, Java takes GMT with today's offset
         if (!taken.getId().startsWith("GMT")) {

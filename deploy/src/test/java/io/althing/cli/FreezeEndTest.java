@@ -35,13 +35,14 @@ class FreezeEndTest {
 
     @ParameterizedTest
     @CsvSource({"Berlin, GMT, no known zone", "Europe/Berln, GMT, no known zone", "CET-1CEST, GMT+01:00, summer time",
-            ":/etc/localtime, GMT+01:00, summer time", "GMT+2, GMT+02:00, sign"})
+            ":/etc/localtime, GMT+01:00, summer time", "GMT+2, GMT+02:00, sign", "BST, Asia/Dhaka, Asia/Dhaka"})
     void a_zone_that_java_misreads_gets_a_warning(String variable, ZoneId taken, String warning) {
         assertThat(FreezeEnd.doubt(variable, taken).orElseThrow()).contains(warning);
     }
 
     @ParameterizedTest
-    @CsvSource({"'', GMT", "GMT, GMT", "UTC0, GMT", "JST-9, GMT+09:00", "Europe/Berlin, Europe/Berlin"})
+    @CsvSource({"'', GMT", "GMT, GMT", "UTC0, GMT", "JST-9, GMT+09:00", "EST, America/Panama",
+            "Europe/Berlin, Europe/Berlin"})
     void other_zones_get_none(String variable, ZoneId taken) {
         assertThat(FreezeEnd.doubt(variable, taken)).isEmpty();
     }
