@@ -37,7 +37,6 @@ public final class ApiClient {
     /** Answers that say nothing about an earlier request with the same key. */
     private static final Set<Integer> UNHEARD = Set.of(401, 408, 429, 500);
     private static final int TOO_MANY = 429;
-    private static final Duration CONNECT = Duration.ofSeconds(2);
     /** Slow lines need a while for what has left this process and waits in the system's buffers. */
     private static final Duration PAUSE = Duration.ofMinutes(2);
     private static final Duration BETWEEN_TRIES = Duration.ofMillis(500);
@@ -75,7 +74,7 @@ public final class ApiClient {
 
     /** @param places in the order in which they are asked; at least one */
     public ApiClient(List<Place> places, Optional<String> token) {
-        this(Http.client(CONNECT), places, token.map(SharedSecret::of));
+        this(Http.client(ConnectTimeout.here()), places, token.map(SharedSecret::of));
     }
 
     private ApiClient(HttpClient http, List<Place> places, Optional<SharedSecret> token) {
@@ -96,7 +95,7 @@ public final class ApiClient {
 
     /** A client of every region of the file. */
     public static ApiClient of(Endpoints endpoints, Optional<String> token) {
-        return of(endpoints, Http.client(CONNECT, endpoints.tls()), token);
+        return of(endpoints, Http.client(ConnectTimeout.here(), endpoints.tls()), token);
     }
 
     /** A client over an HTTP client that stays the caller's. */

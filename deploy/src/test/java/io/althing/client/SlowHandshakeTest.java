@@ -21,6 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SlowHandshakeTest {
     @Test
+    void a_connection_gets_two_seconds_and_up_to_ten_on_an_overloaded_machine() {
+        assertThat(Stream.of(0.0, 3.0, 12.0, 500.0).map(ConnectTimeout::at).map(Duration::toSeconds))
+                .containsExactly(2L, 2L, 6L, 10L);
+    }
+
+    @Test
     void a_first_handshake_that_takes_too_long_is_tried_once_more() throws Exception {
         assertConnectsTwice(Duration.ofSeconds(1),
                 client -> assertThatThrownBy(() -> client.send(ApiRequest.get("/v1/models"))).hasMessageEndingWith(
