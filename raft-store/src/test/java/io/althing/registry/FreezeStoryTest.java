@@ -250,7 +250,7 @@ class FreezeStoryTest {
         town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.PauseRollout(id, "a doubt"));
         assertThat(
                 StepGates.told(town.state(), id, EU, StepGates.clock(town.state(), Town.NOON)).orElseThrow().detail())
-                .endsWith("abort " + id + " (that also undoes the promotion in ap-south)");
+                .endsWith("abort " + id + ". An abort also undoes the promotion in ap-south");
         var fix = new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS, Town.V3, List.of(), "");
 
         assertThat(town.refused(OPERATOR, fix).detail())

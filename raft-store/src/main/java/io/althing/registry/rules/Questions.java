@@ -129,6 +129,6 @@ public final class Questions {
         return promoted.isEmpty()
                 ? wait
                 : new StepGates.Wait(wait.rule(),
-                        wait.detail() + " (that also undoes the promotion in " + String.join(", ", promoted) + ")");
+                        wait.detail() + ". An abort also undoes the promotion in " + String.join(", ", promoted));
     }
 }
