@@ -103,7 +103,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         orders.put("name", "name, ascending");
         orders.put("name:desc", "name, descending");
         for (String metric : metrics) {
-            orders.put("metric:" + metric, "highest " + metric);
+            orders.put("metric:" + metric + (metric.matches("(?s).*:(asc|desc)") ? ":desc" : ""), "highest " + metric);
             orders.put("metric:" + metric + ":asc", "lowest " + metric);
         }
         get("sort").ifPresent(chosen -> orders.putIfAbsent(chosen, chosen));

@@ -15,6 +15,7 @@ let showing = false;
 let tag = '';
 let asked = 0;
 let answered = Date.now();
+let renewed = answered;
 // A hidden tab or a sleeping machine asks nothing, and then does not know when the node fell silent.
 let firstUnanswered;
 // a link stays active after it was dragged
@@ -133,14 +134,15 @@ async function show() {
       if (!still() || content.querySelector('form.form')) tag = answer.headers.get('ETag') ?? '';
     }
     answered = Date.now();
+    if (!still()) renewed = answered;
     firstUnanswered = undefined;
     silence.hidden = true;
   } catch {
-    const since = when(new Date(answered));
+    const since = when(new Date(renewed));
     const words = refusal
       ? `This node has not renewed the page since ${since}, so what you see may be old. It says: `
       : firstUnanswered - answered > PATIENCE ? `This node does not answer. What you see is as of ${since}: open the console of another region.`
-        : `This node has not answered since ${since}. What you see may be old: open the console of another region.`;
+        : `This node has not answered since ${when(new Date(answered))}. What you see may be old: open the console of another region.`;
     // screen readers say each change, and a refusal may name a new time or request each second
     if ((silence.hidden || !silence.textContent.startsWith(words)) && Math.abs(Date.now() - answered) > 2 * PAUSE) {
       silence.textContent = words + (refusal ?? '');

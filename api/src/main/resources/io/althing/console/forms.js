@@ -299,7 +299,7 @@ const asShown = () => ({'If-Match': `"${form.dataset.revision}"`});
 // Sends only what was changed, so that the rest keeps its exact text and others' changes of it.
 function edit() {
   const {path} = form.dataset;
-  const changed = input => input && input.value !== input.defaultValue;
+  const changed = input => input && input.value !== (input.matches('input') ? input.defaultValue.replace(/[\r\n]/g, '') : input.defaultValue);
   onSubmit(async () => {
     const rows = [...form.querySelectorAll('.tag')].map(row => ({key: row.dataset.key, text: row.querySelector('textarea'), removed: row.querySelector('input').checked}));
     const tags = {...Object.fromEntries(rows.filter(row => !row.removed && changed(row.text)).map(row => [row.key, row.text.value.trim()])), ...pairs('tags')};
@@ -368,6 +368,7 @@ function newFreeze() {
     // the node takes an empty list for all
     if (!regions.length) throw new Error('Choose at least one region');
     if (field('models') && !models.length) throw new Error('Name the models, or leave the field empty');
+    if (new Date(until.value) <= new Date()) throw new Error('This time has passed; choose a later one');
     const all = form.dataset.everywhere === 'true' && regions.length === boxes.length;
     await change('POST', '/v1/freezes', {until: new Date(until.value).toISOString(), reason: field('reason'), regions: all ? [] : regions, models});
     return '/';
