@@ -67,9 +67,16 @@ final class Service {
                         .filter(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK && part.step() >= 0)
                         .isPresent())
                 .map(Rollout::version);
-        return Stream.concat(canary.stream(), state
-                .get(Table.LAST_ROLLBACKS, Table.key(target.model(), target.region())).map(LastRollback::version)
-                .stream());
+        return Stream.concat(canary.stream(),
+                state.get(Table.LAST_ROLLBACKS, Table.key(target.model(), target.region()))
+                        .filter(last -> !onlyQuarantined(state, target, last)).map(LastRollback::version).stream());
+    }
+
+    /** The rollback of a version that had been replaced moves nobody, and a lifted quarantine undoes it. */
+    private static boolean onlyQuarantined(RegistryState state, ServingTarget target, LastRollback last) {
+        return target.index() < last.index()
+                && state.get(Table.SERVED, Table.key(last.model(), last.region(), last.version()))
+                        .filter(row -> !row.retired()).isPresent();
     }
 
     /** The stages of one of the model's versions. The declared stage counts only if no region has had the version. */

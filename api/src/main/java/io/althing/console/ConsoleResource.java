@@ -263,11 +263,11 @@ public final class ConsoleResource implements Resource {
                 .items().stream().map(entry -> entry.version().version()).toList();
     }
 
-    /** The page with these versions and those that are served. */
+    /** The page with these versions and those that may have to be rolled back. */
     private ModelPage versions(ModelPage page, List<VersionId> names) {
         ModelName model = page.model().name();
         return api.store().read(new Consistency.Local(), state -> page.with(
-                Stream.concat(names.stream().limit(NEWEST), page.served()).distinct()
+                Stream.concat(names.stream().limit(NEWEST), page.recall().versions()).distinct()
                         .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream())
                         .sorted(Comparator.comparing(ModelVersion::createdAt).reversed())
                         .map(new VersionEntries(state)::of).toList(),

@@ -116,7 +116,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     }
 
     /** The versions that any region serves, or may still serve. */
-    Stream<VersionId> served() {
+    private Stream<VersionId> served() {
         return serving.stream().flatMap(place -> Stream.of(place.target().stable().stream(),
                 place.target().canary().map(CanaryShare::version).stream(), place.lingering().stream())
                 .flatMap(each -> each));
@@ -177,9 +177,9 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
 
     /** A version that regions may return to has the button only where the page knows what its loss would mean. */
     public boolean offersQuarantine(VersionEntry entry) {
-        return entry.quarantine().isEmpty() && !entry.stages().regions().isEmpty()
-                && (recall.stopped() || entry.stages().overall() == Stage.ROLLED_BACK
-                        || recall.effects().containsKey(Optional.of(entry.version().version())));
+        return entry.quarantine().isEmpty() && (recall.effects().containsKey(Optional.of(entry.version().version()))
+                || (!entry.stages().regions().isEmpty()
+                        && (recall.stopped() || entry.stages().overall() == Stage.ROLLED_BACK)));
     }
 
     /** Whether any region is to serve a version. */

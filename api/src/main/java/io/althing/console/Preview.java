@@ -20,6 +20,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
+import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Registry;
 import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
@@ -27,12 +28,16 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a button would do if the reader pressed it now, in words for its dialog. */
 record Preview(RegistryState state, Actor reader) {
     private static final String REASON = "a preview";
+    private static final Pattern UNQUARANTINED = Pattern
+            .compile(
+                    "^(?: As of now, this would be refused: )?\\S+ (\\S+) is already rolled back or stopped, but not quarantined");
 
     String abort(Rollout rollout) {
         if (rollout.state() == Rollout.State.ROLLING_BACK) {
@@ -105,11 +110,19 @@ record Preview(RegistryState state, Actor reader) {
 
     /** The buttons that stand for the commands in a refusal. */
     private String buttons(ModelName model, Rejection refusal) {
-        if (refusal.detail().contains(". To quarantine it: ")) {
-            return ". To quarantine it, press \"Quarantine\" beside it."
-                    + (served(model) ? " If another version does harm, press \"Roll back\" beside that." : "");
-        }
-        return served(model) ? ". To name a version, press \"Roll back\" beside it." : ".";
+        return unquarantined(refusal.detail()).map(version -> ". To quarantine it, press "
+                + (state.all(Table.TARGETS, model + "/").stream()
+                        .anyMatch(target -> Regions.lingering(state, target).contains(version))
+                                ? "\"Roll back\""
+                                : "\"Quarantine\"")
+                + " beside it."
+                + (served(model) ? " If another version does harm, press \"Roll back\" beside that." : ""))
+                .orElse(served(model) ? ". To name a version, press \"Roll back\" beside it." : ".");
+    }
+
+    /** The version that a rollback without a name means, if its refusal says that only a quarantine is left to do. */
+    static Optional<VersionId> unquarantined(String refusal) {
+        return UNQUARANTINED.matcher(refusal).results().findFirst().map(found -> new VersionId(found.group(1)));
     }
 
     /** The rollouts that a stop in these regions would end in all of theirs, and the models that would lose a component. */

@@ -42,6 +42,11 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         return served.isEmpty();
     }
 
+    /** Those for which the effects are known. */
+    Stream<VersionId> versions() {
+        return effects.keySet().stream().flatMap(Optional::stream);
+    }
+
     public String servedNames() {
         return served.stream().map(VersionId::value).collect(Collectors.joining(", "));
     }
@@ -56,18 +61,18 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         List<VersionId> served = targets.stream().flatMap(target -> Stream.concat(target.stable().stream(),
                 target.canary().map(CanaryShare::version).stream())).distinct().toList();
         var preview = new Preview(state, layout.actor());
-        Map<Optional<VersionId>, String> effects = new HashMap<>();
-        Stream.concat(served.stream(), targets.stream().flatMap(target -> Regions.lingering(state, target).stream()))
-                .distinct()
-                .forEach(version -> effects.put(Optional.of(version),
-                        preview.rollback(model, Optional.of(version), present)
-                                + preview.wayBack(model, served, version, present)));
-        effects.put(Optional.empty(), served.isEmpty() && !preview.takesBack(model, present)
+        String unnamed = served.isEmpty() && !preview.takesBack(model, present)
                 ? " As of now, no region is to serve this model."
                         + (targets.isEmpty() || !named.isEmpty()
                                 ? ""
                                 : " To name a version, press \"Quarantine\" beside it.")
-                : preview.rollback(model, Optional.empty(), present));
+                : preview.rollback(model, Optional.empty(), present);
+        Map<Optional<VersionId>, String> effects = new HashMap<>(Map.of(Optional.empty(), unnamed));
+        Stream.of(served.stream(), targets.stream().flatMap(target -> Regions.lingering(state, target).stream()),
+                Preview.unquarantined(unnamed).stream()).flatMap(each -> each).distinct()
+                .forEach(version -> effects.put(Optional.of(version),
+                        preview.rollback(model, Optional.of(version), present)
+                                + preview.wayBack(model, served, version, present)));
         List<VersionId> bases = targets.stream().flatMap(target -> target.stable().stream())
                 .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version))
                         .flatMap(row -> row.lineage().base()).stream())

@@ -71,6 +71,24 @@ class EndedRolloutTest {
     }
 
     @Test
+    void the_emergency_dialog_names_a_button_that_is_there_after_a_stop_in_one_region() {
+        Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 4);
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
+        assertThat(page("/console/models/digits")).doesNotContain("Quarantine").contains("To quarantine it, press");
+        Moves.confirm(region, Town.AP);
+        assertThat(page("/console/models/digits")).containsOnlyOnce(QUARANTINE).contains("To quarantine it, press");
+    }
+
+    @Test
+    void a_replaced_version_is_deprecated_again_once_its_quarantine_is_lifted() {
+        Moves.replace(region, Town.V2, Town.EU);
+        rollBack("v1");
+        assertThat(page("/console/versions?stage=rolled+back")).contains("/versions/v1");
+        region.as(Town.OPERATOR).post("/v1/models/digits/versions/v1/lift-quarantine", "{\"reason\": \"a slip\"}");
+        assertThat(page("/console/versions?stage=deprecated")).contains("/versions/v1");
+    }
+
+    @Test
     void the_models_page_offers_the_quarantine_of_a_stopped_version() {
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "harm"));
         Moves.confirm(region, Town.EU);
