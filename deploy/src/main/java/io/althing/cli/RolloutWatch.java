@@ -27,8 +27,6 @@ import java.util.function.Supplier;
 
 /** Shows one rollout's events until it has ended. */
 final class RolloutWatch {
-    private static final int FULL = 10_000;
-    private static final int TENTH = FULL / 10;
     private static final Duration BETWEEN_READS = Duration.ofSeconds(10);
     private static final int EMPTY_STREAMS_AT_ONCE = 3;
     /** In units of the time between two reads: two minutes, enough for a restart. */
@@ -94,7 +92,7 @@ final class RolloutWatch {
                         : behind;
                 votes.addAll(now.json().path("rollout").findValuesAsText("rollbackVote"));
                 if (ended.isPresent() && lastSeen.isPresent()) {
-                    catchUp(events, state);
+                    catchUp(client, events, state);
                 }
                 RolloutShares served = RolloutShares.read(client, now.json());
                 now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
@@ -295,8 +293,22 @@ final class RolloutWatch {
         return ExitCode.OK;
     }
 
-    /** Prints the events that have led to the state. The outcome is known, so a stream that fails or hangs is given up. */
-    private void catchUp(EventStream events, String state) {
+    /** Prints the events that have led to the state. The outcome is known, so streams that keep failing are given up. */
+    private void catchUp(ApiClient client, EventStream first, String state) {
+        followUntil(first, state);
+        for (int more = 1; more < EMPTY_STREAMS_AT_ONCE && !shownState.equals(state); more++) {
+            try (EventStream next = client.connectedFirst().events(lastSeen)) {
+                followUntil(next, state);
+            } catch (UserError none) {
+                break;
+            }
+        }
+        if (!shownState.equals(state)) {
+            cluster.progress("no stream gave the last events, so they are missing");
+        }
+    }
+
+    private void followUntil(EventStream events, String state) {
         var limit = closeAfter(events, betweenReads);
         try {
             boolean open = true;
@@ -304,7 +316,7 @@ final class RolloutWatch {
                 open = follow(events, false);
             }
         } catch (IOException e) {
-            cluster.progress("the event stream broke (" + e.getMessage() + "), so the last events are missing");
+            cluster.progress("the event stream broke (" + e.getMessage() + ")");
         } finally {
             limit.cancel(false);
         }
@@ -349,10 +361,10 @@ final class RolloutWatch {
             cluster.writeNext(event.json());
         } else {
             words(event).ifPresent(line -> out.println(event.json().path("time").asText() + "  " + line));
-            share(event).ifPresent(share -> {
+            Lanes.share(event).ifPresent(share -> {
                 shares.put(event.data().path("region").asText(), share);
                 if (!event.data().path("gradual").asBoolean()) {
-                    out.println(lanes(TerminalWriter.columns(out)));
+                    out.println(Lanes.bars(shares, TerminalWriter.columns(out)));
                 }
             });
         }
@@ -367,30 +379,5 @@ final class RolloutWatch {
         return event.type().equals("region-rolled-back") && notBegun.contains(region)
                 ? Optional.of(region + " left before its first step: " + Views.text(event.data(), "why"))
                 : Narration.of(event);
-    }
-
-    /** The share of users who get the version's answers from now on, if the event changes it. */
-    private static Optional<Integer> share(EventStream.Occurred event) {
-        JsonNode data = event.data();
-        JsonNode canary = data.path("canary");
-        return switch (event.type()) {
-            case "region-rolled-back" -> Optional.of(0);
-            case "region-advanced" -> Optional.of(data.path("weightBasisPoints").asInt())
-                    .filter(share -> data.path("phase").asText().equals("promoted"));
-            case "target-changed" -> Optional.of(
-                    canary.path("mirrored").asBoolean() ? 0 : canary.path("weightBasisPoints").asInt());
-            default -> Optional.empty();
-        };
-    }
-
-    /** What share of its traffic each region gives the version, as bars of ten. */
-    private String lanes(int room) {
-        List<String> lanes = shares.entrySet().stream().map(region -> {
-            int tenths = (region.getValue() + TENTH - 1) / TENTH;
-            return region.getKey() + " " + "■".repeat(tenths) + "□".repeat(10 - tenths) + " "
-                    + Views.percent(region.getValue());
-        }).toList();
-        String line = "    " + String.join("   ", lanes);
-        return line.length() <= room ? line : "    " + String.join("\n    ", lanes);
     }
 }

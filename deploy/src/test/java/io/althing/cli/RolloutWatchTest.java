@@ -118,6 +118,30 @@ class RolloutWatchTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"aborted, 9.0", "paused, the last events"})
+    void a_stream_that_ends_before_the_last_events_is_replaced_or_the_gap_is_named(String state, String words,
+            @TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ID;
+            us.answerOnce(EVENTS, 200, "id: 7.0\n\n").answer(EVENTS, 200, "")
+                    .answerOnce(read, 200, "{\"rollout\": {\"state\": \"running\"}}")
+                    .answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            us.beforeAnswer = () -> {
+                if (us.asked.stream().filter(asked -> asked.line().equals(EVENTS)).count() == 3) {
+                    us.answerOnce(EVENTS, 200, moved("9.0", state));
+                }
+            };
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var said = new StringWriter();
+
+            Cli.run(said, "rollout", "watch", ID, "-o", "json", "--target", file.toString());
+
+            assertThat(said.toString()).contains(words);
+        }
+    }
+
     @Test
     void the_result_of_a_vote_in_the_monitoring_makes_the_watch_look_again(@TempDir Path dir) throws Exception {
         try (var us = new FakeRegion("us-east")) {
@@ -159,7 +183,7 @@ class RolloutWatchTest {
                     "--target", file.toString());
 
             assertThat(us.asked).filteredOn(asked -> asked.line().equals(EVENTS))
-                    .extracting(FakeRegion.Asked::lastEvent).containsExactly("", "7.0");
+                    .extracting(FakeRegion.Asked::lastEvent).startsWith("", "7.0").containsOnly("", "7.0");
         }
     }
 
