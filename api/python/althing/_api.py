@@ -100,7 +100,7 @@ class Api:
                     worth_repeating = True
                     continue
                 try:
-                    answer = send(api.rstrip("/"), first)
+                    answer = send(api, first)
                 except NotSent as error:
                     causes[place] = str(error)
                     worth_repeating |= not isinstance(error, Untrusted)
@@ -137,7 +137,7 @@ class Api:
         if set(answer.json) <= {"status", "message", "error", "code", "ok", "maintenance"}:
             return True
         try:
-            other = self._ask("GET", api.rstrip("/") + "/v1/no-such-route", {}, None, 1)
+            other = self._ask("GET", api + "/v1/no-such-route", {}, None, 1)
         except (NotSent, Unanswered):
             return False
         return other.status == answer.status and bool(other.json)

@@ -34,9 +34,9 @@ class Cluster:
     def _read(self) -> None:
         with _json(self.file, "a cluster's endpoints.json") as endpoints:
             regions = endpoints["regions"]
-            apis: list[tuple[str, str]] = [(each["region"], each["api"]) for each in regions]
+            apis: list[tuple[str, str]] = [(each["region"], each["api"].rstrip("/")) for each in regions]
             operations: dict[str, str | None] = {each["region"]: None for each in regions}
-            operations.update((each["region"], each["operations"]) for each in regions if each.get("operations"))
+            operations.update((each["region"], each["operations"].rstrip("/")) for each in regions if each.get("operations"))
             authorities = self.file.parent / endpoints["authorities"] if "authorities" in endpoints else None
         if not apis:
             raise InvalidInput(f"{self.file} names no regions; give a cluster's endpoints.json")

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from ._records import Rollout
+from ._records import Rollout, printable
 
 
 class AlthingError(Exception):
@@ -77,4 +77,4 @@ def refusal(problem: Mapping[str, Any]) -> Refused:
     name = "not-found" if problem.get("rule") == "unknown-name" else problem["type"].rpartition("/")[2]
     kind = NotPermitted if problem["status"] in (401, 403) else kinds.get(name, Refused)
     remedy = ". Make a new Client with a valid token, as Client(token=...) or in ALTHING_TOKEN" if problem["status"] == 401 else ""
-    return kind(f"{problem['detail']}{remedy}", problem)
+    return kind("\n".join(map(printable, f"{problem['detail']}{remedy}".split("\n"))), problem)

@@ -79,7 +79,7 @@ def _address(cluster: Cluster, agent: str) -> str:
     url = cluster.operations[agent]
     if url is None:
         raise InvalidInput(f"{cluster.file} has no `operations` for {agent}; give that port as to='http://HOST:7703'")
-    return url.rstrip("/")
+    return url
 
 
 def _unknown(url: str, why: str) -> OutcomeUnknown:

@@ -21,7 +21,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import althing
-from althing import _client, _examples, _files, _labels, _values
+from althing import _client, _errors, _examples, _files, _labels, _values
 
 HOME = Path(os.environ["ALTHING_TARGET"]).parent
 ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
@@ -150,6 +150,12 @@ class ClientTest(unittest.TestCase):
         file.write_text(file.read_text().replace('"r1"', '"r0"'))
         client.create_model(self.model)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
+
+    def test_an_address_that_is_no_text_names_its_file(self):
+        self.assertRaisesRegex(althing.InvalidInput, "endpoints.json", self.client_of, 7701)
+
+    def test_a_refusal_cannot_command_a_terminal(self):
+        self.assertEqual("on hold: ?[2J", str(_errors.refusal({"type": "not-now", "status": 409, "detail": "on hold: \x1b[2J"})))
 
     def test_a_file_may_be_saved_by_powershell(self):
         self.client_of(US["api"])
