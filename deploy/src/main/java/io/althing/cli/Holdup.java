@@ -16,7 +16,8 @@ enum Holdup {
     /** It waits for the cluster, the token or another rollout, as every file of its model would. */
     SHARED;
 
-    private static final Set<String> OWN_RULES = Set.of("not-ready", "on-hold", "version-skew", "dependency");
+    private static final Set<String> OWN_RULES = Set.of("not-ready", "on-hold", "version-skew", "dependency",
+            "monitoring");
     private static final Set<Integer> OWN_STATUSES = Set.of(403, 404);
     /** Fields of good files that are refused while a region has yet to be added or removed, or to serve the version before others. */
     private static final Pattern OF_REGIONS = Pattern.compile("regions|spec\\.(waves|rollbackVote\\..+)");

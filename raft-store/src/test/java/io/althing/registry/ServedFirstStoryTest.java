@@ -72,8 +72,9 @@ class ServedFirstStoryTest {
         town.promote(first, AP);
         for (List<Region> regions : List.of(List.of(EU), List.of(US), List.of(AP, EU), List.<Region>of())) {
             assertThat(town
-                    .refused(OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, regions, ""))
-                    .detail()).contains("ap-south has monitored v2 first; wait");
+                    .refused(OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, V2, regions, "")))
+                    .isInstanceOfSatisfying(Rejection.NotNow.class, refusal -> assertThat(refusal.detail())
+                            .contains("ap-south has monitored v2 first; wait").endsWith("--until-monitored"));
         }
         town.monitored(first, AP);
         town.confirm(AP);

@@ -139,10 +139,12 @@ final class RolloutRequests {
                 .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
                         && gates.requiresMonitored().contains(p.region()))
                 .findFirst()
-                .map(p -> DecisionContext.invalid("regions", command.regions(), region + "'s policy requires that "
-                        + p.region() + " has monitored " + command.version()
+                .map(p -> region + "'s policy requires that " + p.region() + " has monitored " + command.version()
                         + " first; wait until it has, since this rollout would end that: althing rollout watch "
-                        + p.rollout()));
+                        + p.rollout())
+                .map(why -> context.follows(FeatureLevel.KEPT_TARGETS)
+                        ? DecisionContext.notNow("monitoring", why + " --until-monitored")
+                        : DecisionContext.invalid("regions", command.regions(), why));
     }
 
     private static Optional<Outcome> missing(DecisionContext context, Command.RequestRollout command,
