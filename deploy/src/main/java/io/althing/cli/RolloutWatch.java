@@ -81,7 +81,6 @@ final class RolloutWatch {
             ApiClient client = all.get().first(answering).connectedFirst();
             try (EventStream events = events(client)) {
                 ApiResponse now = read(client);
-                lostAt = OptionalLong.empty();
                 List<String> behind = RolloutResult.behind(client, now.json());
                 String state = Views.text(now.json().path("rollout"), "state");
                 boolean monitoring = state.equals("monitoring");
@@ -119,6 +118,7 @@ final class RolloutWatch {
                         .filter(region -> !Views.text(now.json().path("waits").path(region), "rule")
                                 .equals("open-rollback-vote"))
                         .forEach(region -> requirePresent(client, region));
+                lostAt = OptionalLong.empty();
                 Optional<CompletableFuture<Void>> limit = timeToConfirm(behind).map(left -> closeAfter(events, left));
                 Thread guard = Thread.ofVirtual()
                         .start(() -> closeIfCutOff(client.first(events.region()), events, now.json()));
@@ -194,6 +194,7 @@ final class RolloutWatch {
             cluster.progress("no region answers now; trying again for " + patience.toSeconds() + " s");
         }
         emptyStreams = 0;
+        confirmBy = OptionalLong.empty();
         pause(betweenReads.dividedBy(TRIES_BETWEEN_READS));
     }
 
