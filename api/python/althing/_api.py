@@ -39,11 +39,13 @@ class Api:
         # The keys of changes that may have taken effect.
         self._unsettled: set[str] = set()
 
-    def get(self, path: str) -> Json:
+    def get(self, path: str, *, patient: bool = True) -> Json:
+        """Without `patient`, each region is asked once."""
+
         def send(api: str, first: bool) -> Answer:
             return self._ask("GET", api + path, {}, None, _FIRST_READ_SECONDS if first else _DEADLINE_SECONDS)
 
-        return self._in_turn(send, None)
+        return self._in_turn(send, None, patient)
 
     @contextmanager
     def before_change(self, key: Key | None) -> Iterator[None]:
@@ -84,9 +86,9 @@ class Api:
         headers = {**headers, **self._bearer(), "Althing-Deadline-Ms": str(1000 * seconds)}
         return exchange(method, url, headers, body, seconds + 3, self._cluster.authorities)
 
-    def _in_turn(self, send: _Send, key: str | None) -> Json:
+    def _in_turn(self, send: _Send, key: str | None, patient: bool = True) -> Json:
         """`key` is that of a change, and None for a request that changes nothing."""
-        end = time.monotonic() + self._patience
+        end = time.monotonic() + (self._patience if patient else 0)
         causes: dict[str, str] = {}
         unknown = key in self._unsettled
         not_before: dict[str, float] = {}

@@ -9,7 +9,7 @@ import re
 import sys
 import time
 import warnings
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import Enum
 from typing import Any
 from urllib.parse import quote
@@ -60,7 +60,7 @@ class Client:
             if not if_missing:
                 raise
             try:
-                kept = self._api.get(f"/v1/models/{_segment(model)}")["owner"]
+                kept = self._api.get(f"/v1/models/{_segment(model)}", patient=False)["owner"]
             except NotFound as error:
                 error.args = (f"{model} was there, and has been renamed or deleted since; try again, and not with the same key",)
                 raise
@@ -119,15 +119,15 @@ class Client:
         except Refused as error:
             error.args = (_explained(error, body, key),)
             raise
-        self._gather(holders)
-        return self._ready(registered, holders, seconds) if wait else registered
+        supplied = {self._api.node} if self._gather(holders) else set()
+        return self._ready(registered, holders, supplied, seconds) if wait else registered
 
     def _upload(self, file: _files.File) -> str | None:
         self._api.upload(file)
         return self._api.node
 
-    def _gather(self, holders: dict[_files.File, str | None]) -> None:
-        """A region that was lost after an upload cannot pass the file on."""
+    def _gather(self, holders: dict[_files.File, str | None]) -> bool:
+        """A region that was lost after an upload cannot pass the file on. Returns whether the one that answers has all."""
         for file, holder in holders.items():
             if holder != self._api.node:
                 try:
@@ -136,12 +136,14 @@ class Client:
                     warnings.warn(
                         f"the version is registered, but only {holder} has {file.name}: {error}", stacklevel=3
                     )
+                    return False
+        return True
 
-    def _ready(self, version: Version, holders: dict[_files.File, str | None], timeout: float) -> Version:
+    def _ready(self, version: Version, holders: dict[_files.File, str | None], supplied: set[str | None], timeout: float) -> Version:
         end = time.monotonic() + timeout
         name = f"{version.model} {version.version}"
         trouble = ""
-        supplied = {self._api.node}
+        next_upload, pause = 0.0, 1.0
         while not version.ready:
             if time.monotonic() >= end:
                 raise TimedOut(
@@ -156,9 +158,12 @@ class Client:
                 trouble = ", when a region last answered"
             except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
-            if not version.ready and self._api.node not in supplied:
-                supplied.add(self._api.node)
-                self._gather(holders)
+            if not version.ready and self._api.node not in supplied and time.monotonic() >= next_upload:
+                asked = self._api.node
+                if self._gather(holders):
+                    supplied.add(asked)
+                else:
+                    next_upload, pause = time.monotonic() + pause, min(2 * pause, 256)
         return version
 
     def version(self, model: str, version: str) -> Version:
@@ -171,22 +176,24 @@ class Client:
         """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
         body = _given(model=model, version=_name(version), regions=_regions(regions), reason=reason)
         started = self._api.post("/v1/rollouts", body, key)
-        if reason:
-            with contextlib.suppress(AlthingError):
-                why = self.version(model, version).quarantine
-                if why and started["state"] in ("awaiting-approval", "running"):
-                    warnings.warn(f"{model} {version} is quarantined ({why!r}), and your reason overrides that", stacklevel=2)
-        if regions is None:
-            with contextlib.suppress(AlthingError):
-                for each in self._api.get("/v1/regions")["items"]:
-                    if (each.get("absent") or each.get("paused")) and each["region"] not in started["scope"]:
-                        warnings.warn(f"{each['region']} is absent or on hold, so rollout {started['id']} leaves it out", stacklevel=2)
-        if started["state"] == "running":
-            with contextlib.suppress(AlthingError):
-                waits = self.rollout(started["id"]).raw["waits"].values()
-                for freeze in sorted({wait["detail"] for wait in waits if wait["rule"] == "frozen"}):
-                    warnings.warn(printable(freeze), stacklevel=2)
+        with contextlib.suppress(AlthingError):
+            for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
+                warnings.warn(words, stacklevel=2)
         return rollout_of(started)
+
+    def _doubts(self, started: Json, *, overrides: bool, everywhere: bool) -> Iterator[str]:
+        """The rollout is requested, so these reads must not keep its id from the caller."""
+        if overrides and started["state"] in ("awaiting-approval", "running"):
+            model, version = started["model"], started["version"]
+            if why := self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(version)}", patient=False).get("quarantine"):
+                yield f"{model} {version} is quarantined ({why!r}), and your reason overrides that"
+        if everywhere:
+            for each in self._api.get("/v1/regions", patient=False)["items"]:
+                if (each.get("absent") or each.get("paused")) and each["region"] not in started["scope"]:
+                    yield f"{each['region']} is absent or on hold, so rollout {started['id']} leaves it out"
+        if started["state"] == "running":
+            waits = self._api.get(f"/v1/rollouts/{started['id']}", patient=False)["waits"].values()
+            yield from sorted({printable(wait["detail"]) for wait in waits if wait["rule"] == "frozen"})
 
     def rollout(self, rollout: Rollout | str) -> Rollout:
         """A rollout as it is now, with what each region waits for."""

@@ -30,8 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +39,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -176,39 +175,17 @@ final class VersionCommands {
                 known.orThrow();
             }
         }
-        Map<ArtifactFile, String> holders = new LinkedHashMap<>();
-        files.values().forEach(part -> holders.put(part, part.store(client, cluster::progress)));
+        Supplier<ApiClient> followed = cluster.following(client);
+        var supply = new FileSupply(followed, cluster::progress);
+        files.values().forEach(part -> supply.store(part, client));
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());
         ApiResponse registered = client.need(call);
-        Set<String> supplied = new HashSet<>();
-        Consumer<String> answering = region -> {
-            if (supplied.add(region)) {
-                gather(holders, region, client, cluster::progress);
-            }
-        };
-        answering.accept(registered.region());
+        supply.sendTo(registered.region());
         return cluster.print(waits
-                ? ReadyVersion.await(cluster.following(client), registered.json(),
-                        Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)), cluster::progress, answering)
+                ? ReadyVersion.await(followed, registered.json(), Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),
+                        cluster::progress, supply::sendTo)
                 : registered.json(), CatalogViews::version);
-    }
-
-    /** Sends the files to the region that answers now: one that was lost meanwhile cannot pass them on. */
-    private static void gather(Map<ArtifactFile, String> holders, String region, ApiClient client,
-            Consumer<String> progress) {
-        List<ArtifactFile> elsewhere = holders.keySet().stream().filter(part -> !region.equals(holders.get(part)))
-                .toList();
-        if (elsewhere.isEmpty()) {
-            return;
-        }
-        progress.accept(region + " has registered the version; sending it the files that another region took");
-        try {
-            elsewhere.forEach(part -> part.store(client.only(region), progress));
-        } catch (UserError e) {
-            progress.accept("warning: the version stays pending while no region that has a quorum holds its files."
-                    + " To send one again: althing artifact put FILE\n  " + region + ": " + e.text());
-        }
     }
 
     @Command(description = "List the versions of a model or of all models, or those that meet all the given conditions.")

@@ -105,6 +105,25 @@ class ScriptedRegistrationTest {
     }
 
     @Test
+    void a_region_that_refuses_the_file_during_the_wait_gets_it_again() throws IOException {
+        try (var eu = new FakeRegion("eu")) {
+            String upload = "PUT /v1/artifacts/" + Sha256.of("weights");
+            FakeRegion.endpoints(region, eu).write(home.resolve("endpoints.json"));
+            region.answer(VERSION, 503, "{}");
+            eu.answer("GET /v1/models?consistency=linearizable&pageSize=1", 503, "{}").answerOnce(upload, 507, "{}")
+                    .answer(upload, 201, "{}").answer(VERSION, 200, PENDING);
+            eu.beforeAnswer = () -> {
+                if (eu.asked.stream().filter(asked -> asked.line().equals(upload)).count() > 1) {
+                    eu.answer(VERSION, 200, PENDING.replace("false", "true"));
+                }
+            };
+
+            assertThat(register("--wait", "--timeout=60")).as(err.toString()).isZero();
+            assertThat(err.toString()).containsOnlyOnce("stays pending");
+        }
+    }
+
+    @Test
     void a_region_that_answers_the_wait_in_place_of_the_first_gets_the_file_once() throws IOException {
         try (var eu = new FakeRegion("eu")) {
             String upload = "PUT /v1/artifacts/" + Sha256.of("weights");
