@@ -48,8 +48,9 @@ public final class Words {
 
     /** A share of trials; a dash without any. */
     public static String rate(long part, long all) {
-        // a few failures in a million must not look like none
-        int digits = part > 0 && 10_000.0 * part < all ? (int) Math.ceil(Math.log10((double) all / part)) - 1 : 2;
+        // a few failures or successes in a million must not look like none
+        long rare = Math.min(part, all - part);
+        int digits = rare > 0 && 10_000.0 * rare < all ? (int) Math.ceil(Math.log10((double) all / rare)) - 1 : 2;
         return all == 0
                 ? "–"
                 : BigDecimal.valueOf(100.0 * part / all).setScale(digits, RoundingMode.HALF_UP).toPlainString() + " %";

@@ -43,6 +43,7 @@ class WordsTest {
     @Test
     void rare_failures_do_not_look_like_none() {
         assertThat(Words.rate(40, 1_000_000)).isEqualTo("0.0040 %");
+        assertThat(Words.rate(999_960, 1_000_000)).isEqualTo("99.9960 %");
         assertThat(Words.rate(0, 1_000_000)).isEqualTo("0.00 %");
     }
 

@@ -48,7 +48,7 @@ final class MetricWords {
         boolean rate = rule.kind() == MetricRule.Kind.RATE;
         double scale = rate ? 100 : 1;
         double most = rate ? 1 : cap(rule);
-        String number = "%+." + (rate ? 2 : decimals(effect)) + "f";
+        String number = "%+." + decimals(effect, scale) + "f";
         return String.format(Locale.ROOT, "%s " + number + "%s (" + number + " to " + number + ")", rule.name(),
                 scale * Math.clamp(effect.estimateValue(), -most, most), rate ? " points" : "",
                 scale * Math.clamp(effect.lowValue(), -most, most),
@@ -61,9 +61,9 @@ final class MetricWords {
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
-    /** Two, or as many as give a small mean's interval two digits. */
-    private static int decimals(Effect effect) {
-        double largest = Math.max(Math.abs(effect.lowValue()), Math.abs(effect.highValue()));
+    /** Two, or as many as give a small interval two digits. */
+    private static int decimals(Effect effect, double scale) {
+        double largest = scale * Math.max(Math.abs(effect.lowValue()), Math.abs(effect.highValue()));
         return Math.clamp((long) Math.ceil(1 - Math.log10(largest)), 2, 9);
     }
 }

@@ -25,14 +25,15 @@ class MetricWordsTest {
     @ParameterizedTest
     @CsvSource({"-1200, -5070, 3290, 'accuracy -100.00 points (-100.00 to +100.00), too few users to tell'",
             "-300, -400, -200, accuracy -30.00 points (-40.00 to -20.00)",
-            "-10, -30, 10, accuracy -1.00 points (-3.00 to +1.00)"})
-    void a_large_loss_that_may_be_chance_is_called_so(long estimate, long low, long high, String words) {
+            "-10, -30, 10, accuracy -1.00 points (-3.00 to +1.00)",
+            "-0.03, -0.04, -0.02, accuracy -0.0030 points (-0.0040 to -0.0020)"})
+    void a_large_loss_that_may_be_chance_is_called_so(double estimate, double low, double high, String words) {
         var rule = new MetricRule("accuracy", MetricRule.Kind.RATE, Optional.empty(), MetricRule.Bad.DECREASE,
                 Optional.empty(), Optional.empty(), Optional.empty(), BigDecimal.ONE, Optional.empty(),
                 MetricRule.Mode.MINOR);
         var metric = new AgentStatus.Metric(rule,
                 new MetricCounts("accuracy", ArmCounts.rate(20, 8), ArmCounts.rate(200, 10)),
-                Optional.of(new Effect(estimate * 1_000_000, low * 1_000_000, high * 1_000_000)));
+                Optional.of(new Effect(Math.round(estimate * 1e6), Math.round(low * 1e6), Math.round(high * 1e6))));
 
         assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty(), Optional.empty()))
                 .isEqualTo(words);
