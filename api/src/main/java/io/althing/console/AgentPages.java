@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,22 +31,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the regions' agents last said of themselves: too much and too fleeting for the log. Each agent tells a node of its region; the others are
- * asked when somebody looks. Any thread.
+ * What the regions' agents last said of themselves: too much and too fleeting for the log. Each agent tells a node of its region; the others ask
+ * for it, more often while somebody looks. Any thread.
  */
 public final class AgentPages implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentPages.class);
     private static final Duration OLD = Duration.ofSeconds(30);
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
-    private static final Duration LATELY = Duration.ofSeconds(10);
+    private static final Duration RENEWED = Duration.ofSeconds(1);
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration LATELY = Duration.ofSeconds(5);
     private static final Duration A_MOMENT = Duration.ofMillis(300);
     private static final int MOST_AGENTS = 32;
+    private static final int MOST_REMEMBERED = 1024;
     private static final String PATH = "/v1/agents";
 
     private final Peers others;
     private final HttpClient http;
     private final InstantSource clock;
     private final Map<String, Told> own = new ConcurrentSkipListMap<>();
+    private final Map<String, Instant> lastReports = new HashMap<>();
     private volatile Seen seen = new Seen(List.of(), Instant.EPOCH);
     private CompletableFuture<Seen> asking = CompletableFuture.completedFuture(seen);
     private List<CompletableFuture<List<JsonNode>>> answers = List.of();
@@ -80,6 +85,7 @@ public final class AgentPages implements AutoCloseable {
         if (own.containsKey(whose(said))
                 || own.keySet().stream().filter(key -> key.startsWith(region + "/")).count() < MOST_AGENTS) {
             own.put(whose(said), new Told(said, now));
+            remember(said);
         }
     }
 
@@ -118,7 +124,7 @@ public final class AgentPages implements AutoCloseable {
     /** When {@link #everywhere} was last renewed, which this begins anew if it was a second ago. */
     Instant at() {
         Instant last = seen.at();
-        if (!within(PATIENCE, last)) {
+        if (!within(RENEWED, last)) {
             var unused = ask();
         }
         return last;
@@ -130,7 +136,7 @@ public final class AgentPages implements AutoCloseable {
                     .map(address -> http
                             .sendAsync(others.request(address.resolve(PATH)).timeout(PATIENCE).build(),
                                     HttpResponse.BodyHandlers.ofString())
-                            .orTimeout(2 * PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                            .orTimeout(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                             .handle((answer, failure) -> failure == null && answer.statusCode() == 200
                                     ? parsed(answer.body())
                                     : List.<JsonNode>of()))
@@ -149,7 +155,21 @@ public final class AgentPages implements AutoCloseable {
         answers.forEach(answer -> pages.addAll(answer.getNow(List.of())));
         seen.pages().stream().filter(page -> recent(page) && pages.stream()
                 .noneMatch(other -> whose(other).equals(whose(page)))).forEach(pages::add);
-        return newest(pages);
+        List<JsonNode> newest = newest(pages);
+        newest.forEach(this::remember);
+        return newest;
+    }
+
+    private synchronized void remember(JsonNode page) {
+        lastReports.put(whose(page), toldAt(page));
+        if (lastReports.size() > MOST_REMEMBERED) {
+            lastReports.remove(Collections.min(lastReports.entrySet(), Map.Entry.comparingByValue()).getKey());
+        }
+    }
+
+    /** When each agent reported last, also one that is silent now; by {@code REGION/NAME}, where the name may be empty. */
+    synchronized Map<String, Instant> lastReports() {
+        return Map.copyOf(lastReports);
     }
 
     /** An agent that has changed its node is known to both for a while. */

@@ -57,6 +57,11 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
             advice = List.copyOf(advice);
             agents = List.copyOf(agents);
         }
+
+        /** The agents that are silent while another one reports. */
+        Stream<Agent> missing() {
+            return agents.stream().allMatch(Agent::silent) ? Stream.empty() : agents.stream().filter(Agent::silent);
+        }
     }
 
     /**
@@ -68,8 +73,23 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
      */
     public record Agent(String name, boolean silent, Optional<Instant> heard, String trouble) {}
 
-    /** @param agents what the regions' agents said of late */
-    static ClusterPage of(RegistryState state, StoreStatus status, NodeWatch.Round round, List<JsonNode> agents,
+    /**
+     * What the regions' agents said.
+     *
+     * @param last as {@link AgentPages#lastReports} gives it
+     */
+    record Reports(List<JsonNode> ofLate, Map<String, Instant> last) {
+        Reports {
+            ofLate = List.copyOf(ofLate);
+            last = Map.copyOf(last);
+        }
+
+        private Optional<Instant> last(String region, String name) {
+            return Optional.ofNullable(last.get(region + "/" + name));
+        }
+    }
+
+    static ClusterPage of(RegistryState state, StoreStatus status, NodeWatch.Round round, Reports agents,
             PageLayout layout) {
         List<Genesis.Member> members = state.all(Table.MEMBERS, "");
         List<URI> known = members.stream()
@@ -144,14 +164,16 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 .map(ends -> new Certificate(ends, round.at().filter(ends::isBefore).isPresent()));
     }
 
-    private static Place place(RegistryState state, RegionRecord region, List<JsonNode> agents) {
+    private static Place place(RegistryState state, RegionRecord region, Reports agents) {
         String name = region.region().value();
         RegionAgents team = state.get(Table.AGENTS, name).orElseGet(() -> RegionAgents.none(region.region()));
         Map<String, Agent> all = new TreeMap<>();
         team.members().forEach(member -> all.put(member.report().name(),
-                new Agent(member.report().name() + " (" + team.role(member) + ")", true, Optional.of(member.at()),
+                new Agent(member.report().name() + " (" + team.role(member) + ")", true,
+                        agents.last(name, member.report().name()),
                         "")));
-        for (JsonNode page : agents.stream().filter(page -> page.path("region").asText().equals(name)).toList()) {
+        for (JsonNode page : agents.ofLate().stream().filter(page -> page.path("region").asText().equals(name))
+                .toList()) {
             String agent = page.path("name").asText("agent");
             all.put(agent, new Agent(Optional.ofNullable(all.get(agent)).map(Agent::name).orElse(agent), false,
                     Optional.of(Instant.parse(page.path("at").asText())), AgentNews.health(page)));
@@ -161,6 +183,8 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                         ? (region.absent() ? "absent" : "on hold") + region.why().map(": "::concat).orElse("")
                         : "",
                 Stream.concat(Regions.advice(state, region).stream(), team.advice().stream()).toList(),
-                all.isEmpty() ? List.of(new Agent("agent", true, Optional.empty(), "")) : List.copyOf(all.values()));
+                all.isEmpty()
+                        ? List.of(new Agent("agent", true, agents.last(name, ""), ""))
+                        : List.copyOf(all.values()));
     }
 }

@@ -82,14 +82,14 @@ public final class ConsoleResource implements Resource {
         this.policies = new PolicyPages(api.store(), log);
         this.requests = new LatestRequests(log, api.store());
         this.rates = new LateRates(history);
-        this.nodes = agents.nodes(() -> NodeWatch.Report.of(api.store().status(), api.meters())).start();
+        this.nodes = agents.nodes(() -> NodeWatch.Report.of(api.store().status(), api.meters())).start(agents::at);
     }
 
     @Override
     public void bind(Routes routes) {
         pages.page(routes, "/", context -> new Draft<>("overview", "Overview", "overview",
                 (state, layout) -> Optional.of(Overview.of(state, api.store().status().leader(), layout, past)),
-                page -> page.with(agents.everywhere(), latest()).with(cluster(page.layout()).nodes())));
+                page -> page.with(agents.everywhere(), latest()).with(cluster(page.layout()))));
         pages.page(routes, "/console/rollouts", this::rollouts);
         pages.page(routes, "/console/rollouts/:rollout", context -> {
             RolloutId id = Problems.parse("rollout", context.pathParam("rollout"), RolloutId::new);
@@ -175,7 +175,8 @@ public final class ConsoleResource implements Resource {
         NodeWatch.Round round = nodes.seen();
         List<JsonNode> said = agents.everywhere();
         StoreStatus status = api.store().status();
-        return read(state -> ClusterPage.of(state, status, round, said, layout));
+        return read(state -> ClusterPage.of(state, status, round, new ClusterPage.Reports(said, agents.lastReports()),
+                layout));
     }
 
     private RolloutPage told(RolloutPage page) {

@@ -97,9 +97,10 @@ final class NodeWatch implements AutoCloseable {
         this.asking = CompletableFuture.completedFuture(last);
     }
 
-    /** Begins to ask while nobody looks. */
-    NodeWatch start() {
-        var unused = timer.scheduleWithFixedDelay(() -> ask().join(), UNSEEN.toMillis(), UNSEEN.toMillis(),
+    /** Begins to ask while nobody looks, and to run {@code beside} each time. */
+    NodeWatch start(Runnable beside) {
+        var unused = timer.scheduleWithFixedDelay(() -> ask().thenRun(beside).exceptionally(failure -> null).join(),
+                UNSEEN.toMillis(), UNSEEN.toMillis(),
                 TimeUnit.MILLISECONDS);
         return this;
     }

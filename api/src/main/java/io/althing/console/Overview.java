@@ -142,14 +142,18 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 rollouts, models, happened);
     }
 
-    /** A copy in which a region's health begins with its nodes that are in trouble. */
-    Overview with(List<ClusterPage.Node> nodes) {
+    /** A copy in which a region's health begins with its nodes that are in trouble and its silent agents. */
+    Overview with(ClusterPage cluster) {
         return new Overview(layout, needs, freezes, lanes.stream().map(lane -> {
-            Stream<String> troubled = nodes.stream()
+            Stream<String> troubled = cluster.nodes().stream()
                     .filter(node -> node.style().equals("bad") && node.member().region().value().equals(lane.region()))
                     .map(node -> "node " + node.member().node() + ": " + node.state());
+            Stream<String> silent = cluster.regions().stream().filter(place -> place.region().equals(lane.region()))
+                    .flatMap(ClusterPage.Place::missing)
+                    .map(agent -> "agent " + agent.name() + " was not heard of late");
             return new Lane(lane.region(), lane.leads(),
-                    Stream.concat(troubled, Stream.of(lane.health())).filter(words -> !words.isEmpty())
+                    Stream.of(troubled, silent, Stream.of(lane.health())).flatMap(each -> each)
+                            .filter(words -> !words.isEmpty())
                             .collect(Collectors.joining("; ")),
                     lane.agents(), lane.serving());
         }).toList(), rollouts, models, latest);

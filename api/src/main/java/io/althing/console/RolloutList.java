@@ -7,6 +7,7 @@ import io.althing.audit.json.Json;
 import io.althing.catalog.Period;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.http.ProblemException;
+import io.althing.http.Problems;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
@@ -80,6 +81,9 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     /** What to ask the log for. */
     private AuditSearch.Query query() {
+        if (search.get("state").filter(state -> !states().contains(state)).isPresent()) {
+            throw Problems.invalidField("state", "choose one of " + String.join(", ", states())).asException();
+        }
         Period days = search.days();
         EntryFilter all = EntryFilter.ALL.with(EntryField.EVENT, REQUESTED).between(days.since(), days.until());
         EntryFilter requests = search.get("version").map(version -> all.with(EntryField.VERSION, version)).orElse(all);

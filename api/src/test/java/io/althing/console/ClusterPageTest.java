@@ -15,10 +15,13 @@ import io.althing.resource.TestRegion;
 import io.althing.store.ForwardingStore;
 import io.althing.store.StoreStatus;
 import io.althing.web.Peers;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -32,7 +35,7 @@ class ClusterPageTest extends OverviewSetUp {
     private final AtomicReference<Instant> now = new AtomicReference<>(NOON);
 
     private ClusterPage page(StoreStatus status, NodeWatch.Round round, JsonNode... agents) {
-        return ClusterPage.of(town.state(), status, round, List.of(agents), layout);
+        return ClusterPage.of(town.state(), status, round, new ClusterPage.Reports(List.of(agents), Map.of()), layout);
     }
 
     @Test
@@ -73,7 +76,7 @@ class ClusterPageTest extends OverviewSetUp {
                     .contains("expired</span> <time datetime=\"2026-01-01T12:01:00Z\"");
 
             Genesis.Member old = page.nodes().get(1).member();
-            assertThat(overview().with(page.nodes()).lanes()).extracting(Overview.Lane::health)
+            assertThat(overview().with(page).lanes()).extracting(Overview.Lane::health)
                     .containsOnlyOnce("node " + old.node() + ": does not answer");
             town.does(Town.ADMIN, new Command.RecordMembership(old.node(), old.region(), old.peer(),
                     Command.MembershipChange.REMOVED, ""));
@@ -81,6 +84,33 @@ class ClusterPageTest extends OverviewSetUp {
                     Command.MembershipChange.LEARNER_ADDED, ""));
             assertThat(page(status, watch.ask().join()).nodes().getFirst().state())
                     .as("its successor at the same address").isEqualTo("does not answer");
+        }
+    }
+
+    @Test
+    void a_silent_agent_keeps_the_time_of_its_last_report(@TempDir Path data) throws IOException {
+        try (TestRegion region = TestRegion.start(data); var agents = new AgentPages(Peers.none(), now::get)) {
+            agents.tell(Town.EU, "{}".getBytes(StandardCharsets.UTF_8));
+            now.set(NOON.plusSeconds(3_600));
+
+            ClusterPage page = ClusterPage.of(town.state(), region.store().status(),
+                    new NodeWatch.Round(Optional.empty(), Map.of(), Map.of(), NOON),
+                    new ClusterPage.Reports(agents.everywhere(), agents.lastReports()), layout);
+
+            assertThat(Page.of("console/cluster.jte", page)).containsSubsequence("<h3>eu-west", "not heard",
+                    "last report <time datetime=\"2026-01-01T12:00:00Z\"", "<h3>us-east");
+        }
+    }
+
+    @Test
+    void the_overview_names_an_agent_that_is_silent_beside_one_that_reports(@TempDir Path data) {
+        var place = new ClusterPage.Place("eu-west", "", List.of(),
+                List.of(new ClusterPage.Agent("eu-1 (leader)", true, Optional.empty(), ""),
+                        new ClusterPage.Agent("eu-2 (standby)", false, Optional.of(NOON), "")));
+        try (TestRegion region = TestRegion.start(data)) {
+            var cluster = new ClusterPage(layout, "", region.store().status(), 1, List.of(), List.of(place));
+            assertThat(overview().with(cluster).lanes()).extracting(Overview.Lane::health).containsExactly("",
+                    "agent eu-1 (leader) was not heard of late", "");
         }
     }
 

@@ -96,6 +96,12 @@ class EndedRolloutTest {
     }
 
     @Test
+    void a_filter_by_an_unknown_state_names_the_choices() {
+        assertThat(page("/console/rollouts?state=running")).contains("choose one of under way")
+                .doesNotContain("No rollout matches");
+    }
+
+    @Test
     void a_succeeded_rollout_is_found_by_its_later_rollback() {
         Moves.replace(region, Town.V2, Town.EU);
         rollBack("v2");
