@@ -178,7 +178,7 @@ final class WebhookMessages {
         return Optional.of(JSON.createObjectNode().put("text", EVERYBODY.matcher(text).replaceAll("@\u200B")));
     }
 
-    /** A rollback in all regions, which is one with a quarantine, does not name those that have no way back. */
+    /** Below feature level 34, a rollback in all regions, which is one with a quarantine, does not name those without a way back. */
     private Event withKept(Event event, AuditEntryCodec.Entry entry) {
         if (event instanceof Event.ModelRolledBack back && back.kept().isEmpty() && entry.events().stream()
                 .anyMatch(each -> each instanceof Event.VersionQuarantined e && e.version().equals(back.version()))) {

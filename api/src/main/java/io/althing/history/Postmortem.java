@@ -190,7 +190,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         return decided.isEmpty() ? failed : decided.stream();
     }
 
-    /** A rollback in all regions, which is one with a quarantine, does not name those that have no way back. */
+    /** Below feature level 34, a rollback in all regions, which is one with a quarantine, does not name those without a way back. */
     private static Optional<List<Region>> kept(LogEntry entry, Event.ModelRolledBack back, List<Period> served) {
         boolean everywhere = entry.events(Event.VersionQuarantined.class)
                 .anyMatch(failed -> failed.version().equals(back.version()));

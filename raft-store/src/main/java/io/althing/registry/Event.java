@@ -268,7 +268,7 @@ public sealed interface Event {
 
     /**
      * @param regions those that are rid of the version: it was served there, was leaving in steps, or would have come next
-     * @param kept of the regions that the command names, those that serve the version on for want of another
+     * @param kept those that serve the version on for want of another; below {@link FeatureLevel#KEPT_TARGETS} only if the command names them
      */
     record ModelRolledBack(ModelName model, VersionId version, List<Region> regions, String reason,
             Optional<List<Region>> kept) implements Event {

@@ -266,7 +266,8 @@ final class EmergencyRollback {
                 .flatMap(regions -> regions).distinct().sorted().toList();
         story.add(new Event.ModelRolledBack(model, version, rid, command.reason(),
                 Optional.of(Reach.regions(reach.stuck()))
-                        .filter(kept -> !everywhere && !kept.isEmpty() && context.follows(FeatureLevel.LATE_HARM))));
+                        .filter(kept -> !kept.isEmpty()
+                                && context.follows(everywhere ? FeatureLevel.KEPT_TARGETS : FeatureLevel.LATE_HARM))));
         List<RegionRollout> ahead = ahead(context.state(), command, version, reach.back());
         Rollbacks.running(context.state(), model)
                 .ifPresent(r -> ahead.forEach(part -> story.addAll(RolloutSteps.monitored(context, r, part))));

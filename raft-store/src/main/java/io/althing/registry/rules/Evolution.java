@@ -156,7 +156,9 @@ final class Evolution {
                 boolean everywhere = draft.get(Table.VERSIONS, Table.key(e.model(), e.version()))
                         .filter(v -> v.quarantine().isPresent() && v.revision() == at.index()).isPresent();
                 RolloutEvolution.retired(draft, e.model(), e.version(), everywhere ? List.of() : e.regions());
-                Leftovers.stopped(draft, e.model(), e.version(), e.kept().orElseGet(List::of));
+                if (!everywhere || FeatureLevel.agreed(draft) < FeatureLevel.KEPT_TARGETS) {
+                    Leftovers.stopped(draft, e.model(), e.version(), e.kept().orElseGet(List::of));
+                }
                 RolloutEvolution.takenBack(draft, e, at);
             }
             case Event.ServingStopped e -> {
