@@ -26,10 +26,12 @@ public final class Assets {
         String file = context.pathParam("file");
         HttpServerResponse response = context.response();
         if (ADDRESSES.containsKey(file)) {
+            // during an upgrade, a load balancer may bring another build's address here
+            boolean own = address(file).equals(context.request().uri());
             response.putHeader("Content-Type",
                     (file.endsWith(".css") ? "text/css" : "text/javascript") + "; charset=utf-8")
                     .putHeader("X-Content-Type-Options", "nosniff")
-                    .putHeader("Cache-Control", "private, max-age=31536000, immutable")
+                    .putHeader("Cache-Control", own ? "private, max-age=31536000, immutable" : "no-store")
                     .end(Page.resource(Assets.class, file));
         } else {
             response.setStatusCode(404).end();

@@ -120,6 +120,9 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                 .isEmpty()) {
             return "the model was renamed or deleted since";
         }
+        if (state.get(Table.REGIONS, part.region().value()).isEmpty()) {
+            return "the region was removed since";
+        }
         VersionId version = rollout.version();
         return state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).map(target -> {
             if (!target.names(version)) {

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  */
 public record Phrase(String words, Optional<Instant> time) {
     private static final Pattern TIME = Pattern.compile("(?<=until |since )[0-9-]{10}T[0-9:.]+Z");
+    /** A reason may name any time, and browsers cannot write all of them in every zone. */
+    private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
 
     /** The pieces, in their order. */
     public static List<Phrase> of(String sentence) {
@@ -25,7 +27,7 @@ public record Phrase(String words, Optional<Instant> time) {
 
     private static Optional<Instant> time(String piece) {
         try {
-            return Optional.of(Instant.parse(piece));
+            return Optional.of(Instant.parse(piece)).filter(at -> at.isAfter(Instant.EPOCH) && at.isBefore(LAST));
         } catch (DateTimeParseException words) {
             return Optional.empty();
         }

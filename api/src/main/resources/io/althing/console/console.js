@@ -183,11 +183,15 @@ let shownEnds;
 
 // The page may have stood still, behind another dialog or in a hidden tab. Other buttons check that when they are confirmed.
 async function renewPreview({post, body}, request) {
-  if (!post.endsWith('/stop') && !(post.endsWith('/rollback') && JSON.parse(body).version)) return;
+  if (!post.endsWith('/stop') && !post.endsWith('/rollback')) return;
   const page = await pageNow(PATIENCE);
   if (!page?.querySelector('#ask') || sent !== request) return;
   const now = page.querySelector(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`)?.dataset.what;
-  dialog.querySelector('#ask-what').textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
+  const what = dialog.querySelector('#ask-what');
+  // another version than the reader has seen needs a question, which the confirmation asks
+  if (named(now) && named(now) !== named(what.textContent)) return;
+  if (now !== what.textContent) offerVersions({what: now});
+  what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
 }
 
 function ask(button) {

@@ -96,6 +96,19 @@ class EndedRolloutTest {
     }
 
     @Test
+    void the_history_names_a_region_that_keeps_a_version_for_want_of_another() {
+        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+        Moves.replace(region, Town.V2, Town.EU);
+        rollBack("v1");
+        assertThat(page("/console/audit")).contains("but still served in ap-south");
+    }
+
+    @Test
+    void a_time_that_no_browser_can_write_stays_a_text() {
+        assertThat(Phrase.of("paused until 9999-12-31T24:00:00Z")).allMatch(phrase -> phrase.time().isEmpty());
+    }
+
+    @Test
     void a_filter_by_an_unknown_state_names_the_choices() {
         assertThat(page("/console/rollouts?state=running")).contains("choose one of under way")
                 .doesNotContain("No rollout matches");
