@@ -36,6 +36,16 @@ public final class LogLines {
         }
     }
 
+    /** The words with their further lines indented, so that a pasted reason cannot pass for other entries. */
+    public static final class Indented extends ClassicConverter {
+        private final Words words = new Words();
+
+        @Override
+        public String convert(ILoggingEvent event) {
+            return words.convert(event).replaceAll("\\R", "\n  ");
+        }
+    }
+
     /**
      * Lets a warning or error through when it is new, again after a minute, and then after pauses that double up to an hour. A time or size
      * in it makes no new one.

@@ -54,7 +54,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
 
     private static PatternLayout text() {
         var layout = new PatternLayout();
-        layout.getInstanceConverterMap().put("words", LogLines.Words::new);
+        layout.getInstanceConverterMap().put("words", LogLines.Indented::new);
         layout.setPattern(LINE);
         return layout;
     }

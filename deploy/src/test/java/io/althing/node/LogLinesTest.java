@@ -39,6 +39,12 @@ class LogLinesTest {
     }
 
     @Test
+    void a_reason_of_several_lines_begins_no_entry_of_its_own() {
+        assertThat(new LogLines.Indented().convert(event(0, "paused: {}", "tests fail\r\nError: timeout")))
+                .isEqualTo("paused: tests fail\n  Error: timeout");
+    }
+
+    @Test
     void a_warning_is_written_again_after_a_clock_that_was_ahead_is_set() {
         assertThat(repeats.decide(event(86_400, "eu-west did not answer"))).isEqualTo(FilterReply.NEUTRAL);
         assertThat(repeats.decide(event(0, "eu-west did not answer"))).isEqualTo(FilterReply.NEUTRAL);
