@@ -71,13 +71,15 @@ class Api:
                 error.args = (f"{error}. The key {key!r} may repeat this answer; try again with another",)
             raise
 
-    def upload(self, file: File) -> None:
+    def upload(self, file: File, *, only: str | None = None) -> None:
+        """With `only`, a value of `node`, no other region is asked."""
+
         def send(api: str, _: bool) -> Answer:
             headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
             url = f"{api}/v1/artifacts/{file.digest}"
             return exchange("PUT", url, headers, file.blocks(), _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
 
-        self._in_turn(send, None)
+        self._in_turn(send, None, only=only)
 
     def _bearer(self) -> dict[str, str]:
         return {"Authorization": "Bearer " + self._cluster.token()}
@@ -86,7 +88,7 @@ class Api:
         headers = {**headers, **self._bearer(), "Althing-Deadline-Ms": str(1000 * seconds)}
         return exchange(method, url, headers, body, seconds + 3, self._cluster.authorities)
 
-    def _in_turn(self, send: _Send, key: str | None, patient: bool = True) -> Json:
+    def _in_turn(self, send: _Send, key: str | None, patient: bool = True, only: str | None = None) -> Json:
         """`key` is that of a change, and None for a request that changes nothing."""
         end = time.monotonic() + (self._patience if patient else 0)
         causes: dict[str, str] = {}
@@ -97,6 +99,7 @@ class Api:
             worth_repeating = False
             self._cluster.follow()
             places = [(f"{region} at {api}", api) for region, api in self._cluster.apis]
+            places = [each for each in places if only in (None, each[0])]
             for place, api in sorted(places, key=lambda each: each[0] != self.node):
                 if time.monotonic() < not_before.get(place, 0):
                     worth_repeating = True

@@ -131,7 +131,7 @@ class Client:
         for file, holder in holders.items():
             if holder != self._api.node:
                 try:
-                    self._api.upload(file)
+                    self._api.upload(file, only=self._api.node)
                 except AlthingError as error:
                     warnings.warn(
                         f"the version is registered, but only {holder} has {file.name}: {error}", stacklevel=3
@@ -159,9 +159,8 @@ class Client:
             except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
             if not version.ready and self._api.node not in supplied and time.monotonic() >= next_upload:
-                asked = self._api.node
                 if self._gather(holders):
-                    supplied.add(asked)
+                    supplied.add(self._api.node)
                 else:
                     next_upload, pause = time.monotonic() + pause, min(2 * pause, 256)
         return version
@@ -231,6 +230,7 @@ class Client:
             except Unavailable:
                 if self._api.node is None or time.monotonic() - answered >= _OUTAGE_SECONDS:
                     raise
+                confirm_by = math.inf
                 told = _tell(progress, ["no region answers now; still watching"], told)
             if timeout is not None and time.monotonic() - start >= timeout:
                 raise TimedOut(f"the rollout has not ended after {timeout:g} s and goes on; watch it again\n{rollout}")

@@ -151,6 +151,12 @@ class ClientTest(unittest.TestCase):
         client.create_model(self.model)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
 
+    def test_a_second_upload_goes_to_no_other_region(self):
+        lost = self.nobody()
+        client = self.client_of(US["api"], lost)
+        with self.assertRaises(althing.Unavailable):
+            client._api.upload(_files.File("model", "bin", b"weights"), only=f"r1 at {lost}")
+
     def test_an_address_that_is_no_text_names_its_file(self):
         self.assertRaisesRegex(althing.InvalidInput, "endpoints.json", self.client_of, 7701)
 

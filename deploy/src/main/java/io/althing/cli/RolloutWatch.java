@@ -52,7 +52,7 @@ final class RolloutWatch {
     /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
     private OptionalLong lostAt = OptionalLong.empty();
     /** The {@link System#nanoTime} until which regions may confirm a rollout that has succeeded. */
-    private OptionalLong confirmBy = OptionalLong.empty();
+    private volatile OptionalLong confirmBy = OptionalLong.empty();
     /** The region to ask first, once another one was found cut off. */
     private volatile String answering = "";
     /** Whether the stream was closed on purpose. */
@@ -121,7 +121,7 @@ final class RolloutWatch {
                 lostAt = OptionalLong.empty();
                 Optional<CompletableFuture<Void>> limit = timeToConfirm(behind).map(left -> closeAfter(events, left));
                 Thread guard = Thread.ofVirtual()
-                        .start(() -> closeIfCutOff(client.first(events.region()), events, now.json()));
+                        .start(() -> closeIfCutOff(client.first(events.region()), events, now.json(), limit));
                 try {
                     follow(events, !unconfirmed.isEmpty());
                 } finally {
@@ -146,11 +146,12 @@ final class RolloutWatch {
         }
         Duration patience = betweenReads.multipliedBy(CONFIRMATION);
         String regions = String.join(", ", behind);
-        if (confirmBy.isEmpty()) {
+        long end = confirmBy.orElseGet(() -> {
             cluster.progress("waiting up to " + patience.toSeconds() + " s for the confirmation of " + regions);
-            confirmBy = OptionalLong.of(System.nanoTime() + patience.toNanos());
-        }
-        Duration left = Duration.ofNanos(confirmBy.getAsLong() - System.nanoTime());
+            return System.nanoTime() + patience.toNanos();
+        });
+        confirmBy = OptionalLong.of(end);
+        Duration left = Duration.ofNanos(end - System.nanoTime());
         if (!left.isPositive()) {
             throw new UserError(ExitCode.REFUSED, "this rollout succeeded, but its version is not confirmed by "
                     + regions + "; `althing region list` shows what may be served there");
@@ -228,17 +229,21 @@ final class RolloutWatch {
 
     /**
      * A region without a quorum keeps its stream open, but has no events. It shows when another region answers a read in its place. Behind a load
-     * balancer it does not show, so the stream is also opened anew once the rollout has moved on.
+     * balancer it does not show, so the stream is also opened anew once the rollout has moved on. The time to confirm begins anew after an outage.
      */
-    private void closeIfCutOff(ApiClient client, EventStream events, JsonNode atStart) {
+    private void closeIfCutOff(ApiClient client, EventStream events, JsonNode atStart,
+            Optional<CompletableFuture<Void>> toConfirm) {
         try {
             Optional<ApiResponse> now = Optional.empty();
             boolean told = false;
             while (now.stream().allMatch(
-                    read -> read.region().equals(events.region()) && position(read.json()).equals(position(atStart)))) {
+                    read -> read.region().equals(events.region()) && position(read.json()).equals(position(atStart))
+                            && toConfirm.filter(CompletableFuture::isCancelled).isEmpty())) {
                 Thread.sleep(betweenReads);
                 now = readAgain(client);
                 if (now.isEmpty() && !told && !Thread.currentThread().isInterrupted()) {
+                    toConfirm.ifPresent(timer -> timer.cancel(false));
+                    confirmBy = OptionalLong.empty();
                     cluster.progress("no region tells how the rollout goes on, so the lines above may be out of date;"
                             + " still watching. To look at the regions: althing status");
                 }
