@@ -111,8 +111,10 @@ final class UnfreezeCommand implements Callable<Integer> {
         List<String> named = field.apply("models").toList();
         var own = new Actor.Limits(Stream.concat(named.stream(), field.apply("except")).toList(), List.of());
         return models.stream().filter(model -> named.contains(model) && !model.endsWith("*"))
-                .flatMap(model -> client.need(ApiRequest.get("/v1/models/" + model + "/segments")).json().path("items")
-                        .valueStream())
+                .map(model -> client.send(ApiRequest.get("/v1/models/" + model + "/segments")))
+                // during an upgrade, a node may know freezes but no segments
+                .filter(answer -> answer.status() != 404)
+                .flatMap(answer -> answer.orThrow().json().path("items").valueStream())
                 .map(segment -> Views.text(segment, "servedBy")).filter(segment -> !own.include(new ModelName(segment)))
                 .toList();
     }
@@ -157,8 +159,9 @@ final class UnfreezeCommand implements Callable<Integer> {
         }
         String stem = name.replace("*", "");
         Predicate<JsonNode> named = freeze -> freeze.path("models").isEmpty()
-                || freeze.path("models").valueStream().map(JsonNode::asText)
-                        .anyMatch(frozen -> frozen.startsWith(stem)
+                || freeze.path("models").valueStream()
+                        .filter(frozen -> freeze.path("except").valueStream().noneMatch(frozen::equals))
+                        .map(JsonNode::asText).anyMatch(frozen -> frozen.startsWith(stem)
                                 || stem.startsWith(frozen.endsWith("*") ? frozen.replace("*", "") : frozen + "."));
         return named.and(freeze -> freeze.path("except").valueStream().map(JsonNode::asText)
                 .noneMatch(lifted -> lifted.endsWith("*") && stem.startsWith(lifted.replace("*", ""))));

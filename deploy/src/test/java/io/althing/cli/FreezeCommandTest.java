@@ -72,6 +72,23 @@ class FreezeCommandTest {
     }
 
     @Test
+    void a_node_that_knows_no_segments_lifts_a_freeze_for_a_model() {
+        region.answer("GET /v1/freezes?consistency=linearizable", 200,
+                list(FREEZE.replace("}", ", \"models\": [\"iris\"]}")))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list());
+        assertThat(run("unfreeze", "--models=iris")).as(told.toString()).isZero();
+    }
+
+    @Test
+    void a_pattern_does_not_mean_a_freeze_that_is_lifted_for_its_models() {
+        String lifted = FREEZE.replace("AA01", "AA02").replace("}",
+                ", \"models\": [\"iris\", \"p-a\"], \"except\": [\"p-a\"]}");
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(lifted, FREEZE))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list(lifted));
+        assertThat(run("unfreeze", "--models=p-*")).as(told.toString()).isZero();
+    }
+
+    @Test
     void an_unknown_model_has_the_detailed_code_of_what_is_not_found() {
         region.answer("POST /v1/freezes", 422, "{\"detail\": \"there is no model 'nope'\", \"field\": \"models\"}");
         assertThat(run("freeze", "--until=3d", "--reason=sale", "--models=nope", "--detailed-exit-codes")).isEqualTo(7);
