@@ -130,12 +130,17 @@ final class Chromium implements AutoCloseable {
         if (!on.isEmpty()) {
             message.put("sessionId", on);
         }
-        socket.sendText(message.toString(), true).get(30, TimeUnit.SECONDS);
+        send(message);
         JsonNode said = answer.get(60, TimeUnit.SECONDS);
         if (said.has("error")) {
             throw new IOException(method + ": " + said.path("error"));
         }
         return said.path("result");
+    }
+
+    /** The socket refuses a message until the one before counts as sent, and the browser may ask back sooner than that. */
+    private synchronized void send(ObjectNode message) throws Exception {
+        socket.sendText(message.toString(), true).get(30, TimeUnit.SECONDS);
     }
 
     /** What went wrong in pages so far, by the browser's console. */
