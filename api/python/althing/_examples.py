@@ -67,7 +67,7 @@ def _input_fault(tensor: Json, row: Any, values: list[Any]) -> str | None:
     wanted, lengths, datatype = list(tensor["shape"][1:]), _lengths(row), tensor["datatype"]
     if not values:
         return "is empty; leave that example out"
-    if len(values) != math.prod(lengths):
+    if _ragged(row):
         return "has lists of different lengths"
     sent = lengths + [1] * (len(wanted) - len(lengths))
     if len(sent) != len(wanted) or any(length not in (-1, given) for length, given in zip(wanted, sent)):
@@ -132,6 +132,10 @@ def _settle_width(output: Json, lengths: tuple[int, ...], schema: Json, own: Jso
 
 def _lengths(row: Any) -> list[int]:
     return [len(row), *_lengths(row[0])] if isinstance(row, list) and row else []
+
+
+def _ragged(row: Any) -> bool:
+    return isinstance(row, list) and (len({tuple(_lengths(each)) for each in row}) > 1 or any(map(_ragged, row)))
 
 
 def _flat(row: Any) -> list[Any]:

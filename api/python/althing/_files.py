@@ -124,6 +124,8 @@ def _beside(model: Path | bytes, name: str) -> Path:
     """The maker of a model could name any file of this machine."""
     if isinstance(model, bytes):
         raise InvalidInput(f"the model keeps weights in '{name}'; give the path of its file, with that one beside it")
+    if name.endswith(".onnx"):
+        raise InvalidInput(f"{model} keeps weights in '{name}', which regions would take for a second model; export them under a name like weights.data")
     folder = model.parent.resolve()
     weights = folder / name
     if not os.path.isfile(weights) or weights != weights.resolve() or folder not in weights.parents or "/." in "/" + name:

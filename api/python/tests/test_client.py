@@ -224,7 +224,8 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(("e1", "e1"), (version.version, version.lineage["trainer"]))
 
     def test_examples_that_no_region_can_send_are_refused(self):
-        for shape, rows, cause in (([], [1], "scalar input"), ([-1, -1], [[]], "is empty"), ([-1, 2], [[1, [2, 3]]], "different lengths")):
+        for shape, rows, cause in (([], [1], "scalar input"), ([-1, -1], [[]], "is empty"), ([-1, 2], [[1, [2, 3]]], "different lengths"),
+                                   ([-1, 2, 2], [[[1, [2]], [3, 4]]], "different lengths")):
             schema = {side: [{"name": "x", "datatype": "FP32", "shape": shape}] for side in ("inputs", "outputs")}
             with self.assertRaisesRegex(althing.InvalidInput, cause):
                 _examples.as_file({"inputs": rows, "outputs": [1]}, schema, schema)
@@ -426,6 +427,13 @@ class ClientTest(unittest.TestCase):
         (self.folder / "w.bin").write_bytes(b"1")
         files, _ = _files.of_model(self.folder / "m.onnx", "onnx", {"inputs": [], "outputs": []})
         self.assertEqual(["m.onnx", "w.bin"], [file.name for file in files])
+
+    def test_weights_that_regions_would_take_for_a_model_are_refused(self):
+        place = within([5, 13], within([1], b"location") + within([2], b"w.onnx"))
+        (self.folder / "m.onnx").write_bytes(within([7], place + within([11], b"") + within([12], b"")))
+        (self.folder / "w.onnx").write_bytes(b"1")
+        with self.assertRaisesRegex(althing.InvalidInput, "second model"):
+            _files.of_model(self.folder / "m.onnx", "onnx", {"inputs": [], "outputs": []})
 
     def test_an_undeclared_shape_is_not_taken_for_a_scalar(self):
         scalar = within([1], b"scalar") + within([2, 1], b"\x08\x01" + within([2], b""))
