@@ -82,6 +82,15 @@ class LogsCommandTest extends AlthingSetUp {
     }
 
     @Test
+    void an_exception_that_was_pasted_into_a_reason_stays_in_the_message() throws IOException {
+        append("us-east/node", line(1, "INFO", "paused: tests fail\n  requests.HTTPError: 500\n  \task ann"));
+        JsonNode entry = JsonNodes.mapper().readTree(logs("-o", "json").getFirst());
+
+        assertThat(entry.path("message").asText()).isEqualTo("paused: tests fail\nrequests.HTTPError: 500\n\task ann");
+        assertThat(entry.has("error")).isFalse();
+    }
+
+    @Test
     void the_last_words_of_a_process_are_a_recent_error() throws IOException {
         append("us-east/node", line(1, "INFO", "first") + "Terminating due to java.lang.OutOfMemoryError");
 

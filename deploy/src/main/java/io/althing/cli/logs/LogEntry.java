@@ -26,7 +26,9 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more)
     private static final Pattern FATAL = Pattern
             .compile("althing: |Exception in thread |Exception: |Terminating due to |Error occurred during |Error: "
                     + "|# A fatal error |# There is insufficient memory |terminate called |Unrecognized ");
-    private static final Pattern OF_TRACE = Pattern.compile("\t|\\s*(\\w+\\.)+\\w*(Exception|Error)\\b");
+    private static final Pattern OF_TRACE = Pattern.compile("\t|(\\w+\\.)+\\w*(Exception|Error)\\b");
+    /** A text log puts it before each further line of a message. */
+    private static final String INDENT = "^ {2}";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'")
             .withZone(ZoneOffset.UTC);
 
@@ -80,7 +82,8 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more)
                 levelName());
         fields.properties().forEach(field -> json.putIfAbsent(field.getKey(), field.getValue()));
         int trace = (int) more.stream().takeWhile(line -> !OF_TRACE.matcher(line).lookingAt()).count();
-        more.subList(0, trace).forEach(line -> json.put("message", json.path("message").asText() + "\n" + line));
+        more.subList(0, trace).forEach(
+                line -> json.put("message", json.path("message").asText() + "\n" + line.replaceFirst(INDENT, "")));
         return trace == more.size()
                 ? json
                 : json.put("error", (fields.has("error") ? fields.path("error").asText() + "\n" : "")
