@@ -86,7 +86,8 @@ public final class Althing {
         try {
             System.exit(line.execute(args));
         } catch (OutOfMemoryError | LinkageError e) {
-            line.getErr().println("althing: " + ShortErrors.unexpected(e));
+            ShortErrors.print(line.getErr(), new UserError(ExitCode.REFUSED, ShortErrors.unexpected(e), e),
+                    ExitCode.REFUSED, args);
             System.exit(ExitCode.REFUSED);
         }
     }
@@ -155,11 +156,11 @@ public final class Althing {
         return exit;
     }
 
-    /** A list of commas only, as from variables that are not set, would count as no list, which mostly means all. */
+    /** A list without any name, as from variables that are not set, would count as no list, which mostly means all. */
     private static void requireNames(CommandLine line) {
         for (CommandLine.Model.OptionSpec option : line.getParseResult().matchedOptions()) {
             if (!option.splitRegex().isEmpty()
-                    && option.originalStringValues().stream().anyMatch(given -> given.matches(",+"))) {
+                    && option.originalStringValues().stream().anyMatch(given -> given.matches("[,\\s]*"))) {
                 throw new ParameterException(line,
                         option.longestName() + " has an empty name; give names, or leave the option out");
             }
@@ -253,16 +254,20 @@ public final class Althing {
                     ? known
                     : new UserError(line.getCommandSpec().exitCodeOnExecutionException(), unexpected(e), e);
             int exit = detailed(parsed) ? error.detailedExitCode() : error.exitCode();
-            if (ProgramErrors.wanted(parsed.originalArgs().toArray(String[]::new))) {
-                ProgramErrors.print(line.getErr(), error, exit);
-            } else {
-                line.getErr().println("althing: " + TerminalWriter.harmless(error.text()));
-            }
+            print(line.getErr(), error, exit, parsed.originalArgs().toArray(String[]::new));
             if (System.getenv("ALTHING_TRACE") != null) {
                 e.printStackTrace(line.getErr());
             }
             line.getErr().flush();
             return exit;
+        }
+
+        private static void print(PrintWriter err, UserError error, int exit, String... args) {
+            if (ProgramErrors.wanted(args)) {
+                ProgramErrors.print(err, error, exit);
+            } else {
+                err.println("althing: " + TerminalWriter.harmless(error.text()));
+            }
         }
 
         private static boolean detailed(CommandLine.ParseResult parsed) {

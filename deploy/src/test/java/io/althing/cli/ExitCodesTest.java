@@ -214,6 +214,7 @@ class ExitCodesTest {
     @Test
     void a_list_of_commas_only_does_not_mean_every_region() {
         assertThat(run("model", "stop", "m", "--reason", "r", "--regions", ",")).isEqualTo(ExitCode.USAGE);
+        assertThat(run("model", "stop", "m", "--reason", "r", "--regions", "")).isEqualTo(ExitCode.USAGE);
         assertThat(run("rollout", "start", "m", "v1", "--regions=,,")).isEqualTo(ExitCode.USAGE);
         assertThat(run("rollback", "m", "--reason", "r", "--regions", ",")).isEqualTo(ExitCode.USAGE);
         assertThat(told.toString()).contains("--regions has an empty name");
