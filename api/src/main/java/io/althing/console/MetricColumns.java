@@ -22,7 +22,8 @@ public record MetricColumns(List<String> names, boolean more) {
     private static final Pattern COUNTER = Pattern.compile("\\d+");
     private static final Pattern HELD_OUT = Pattern
             .compile("(?i)(^|[-_./ ])(e?val|valid(ation)?|test|holdout)($|[-_./ ])");
-    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,20}(\\.\\d{0,40})?([eE][-+]?\\d{1,3})?");
+    /** Small enough to calculate with at once. */
+    static final Pattern NUMBER = Pattern.compile("[-+]?(\\d{1,20}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][-+]?\\d{1,3})?");
 
     public MetricColumns {
         names = List.copyOf(names);

@@ -34,7 +34,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -130,20 +129,20 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                     .size() > 1;
         }
 
-        /** By how much the second number exceeds the first; empty unless both are numbers of a usual size, and differ. */
+        /** By how much the second number exceeds the first; empty unless both are numbers, and differ. */
         public String change() {
-            List<BigDecimal> numbers = values.stream().filter(NUMBER.asMatchPredicate()).map(BigDecimal::new).toList();
+            List<BigDecimal> numbers = values.stream().filter(MetricColumns.NUMBER.asMatchPredicate())
+                    .map(BigDecimal::new).toList();
             if (numbers.size() < 2 || numbers.getFirst().compareTo(numbers.getLast()) == 0) {
                 return "";
             }
             BigDecimal by = numbers.getLast().subtract(numbers.getFirst());
-            var digits = new MathContext(Math.max(6, by.precision() - by.scale()));
-            return (by.signum() > 0 ? "+" : "") + by.round(digits).stripTrailingZeros().toPlainString();
+            int whole = by.precision() - by.scale();
+            boolean plain = Math.abs(whole) <= 20;
+            BigDecimal rounded = by.round(new MathContext(plain ? Math.max(6, whole) : 6)).stripTrailingZeros();
+            return (by.signum() > 0 ? "+" : "") + (plain ? rounded.toPlainString() : rounded.toString());
         }
     }
-
-    private static final Pattern NUMBER = Pattern
-            .compile("[-+]?(\\d{1,20}(\\.\\d{0,30})?|\\.\\d{1,30})([eE][-+]?\\d{1,2})?");
 
     /** @param names of one version or two, as they were typed */
     static Optional<VersionsPage> of(RegistryState state, ModelName model, List<String> names, PageLayout layout) {

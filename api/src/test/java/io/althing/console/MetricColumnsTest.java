@@ -21,7 +21,7 @@ class MetricColumnsTest {
 
     @ParameterizedTest
     @CsvSource({"0.9348258390950491, 0.93483", "1234567.89, 1234568", "1e-05, 1e-05", "0.90, 0.90", "nan, nan",
-            "3.4028234663852886e+38, 3.4028E+38", "99999.5, 100000",
+            "3.4028234663852886e+38, 3.4028E+38", "99999.5, 100000", ".123456789012e-9, 1.2346E-10",
             "far too long a text, far too long…"})
     void a_value_has_five_significant_digits(String value, String shown) {
         assertThat(MetricColumns.brief(value)).isEqualTo(shown);

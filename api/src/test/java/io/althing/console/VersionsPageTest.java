@@ -108,6 +108,7 @@ class VersionsPageTest {
     void a_difference_keeps_all_its_whole_digits() {
         assertThat(new VersionsPage.Fact("rows", List.of("1234567", "2469135"), true).change()).isEqualTo("+1234568");
         assertThat(new VersionsPage.Fact("auc", List.of("0.5", "0.376543211"), true).change()).isEqualTo("-0.123457");
+        assertThat(new VersionsPage.Fact("p", List.of("1e-120", "3e-120"), true).change()).isEqualTo("+2E-120");
     }
 
     @Test
