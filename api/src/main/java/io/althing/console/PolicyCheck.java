@@ -132,18 +132,22 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
             return faults.stream().map(fault -> new Fault(line(fault, text), words(fault))).toList();
         }
 
-        /** The first line with the faulty value, from the field's name on; 0 if there is none. */
+        /** The first line with the faulty value, from the field's name on, or else the line of that name; 0 if there is none. */
         private static int line(FieldFault fault, Blob text) {
             List<String> lines = new String(text.bytes(), StandardCharsets.UTF_8).lines()
                     .map(line -> line.replaceFirst("(^|\\s)#.*", "")).toList();
             String name = fault.field().substring(fault.field().lastIndexOf('.') + 1);
             Pattern value = Pattern.compile("(?<![\\w-])" + Pattern.quote(fault.value()) + "(?![\\w-])");
-            return IntStream.range(0, lines.size()).dropWhile(i -> !lines.get(i).contains(name))
-                    .filter(i -> value.matcher(lines.get(i)).find()).findFirst().orElse(-1) + 1;
+            List<Integer> ofField = IntStream.range(0, lines.size()).dropWhile(i -> !lines.get(i).contains(name))
+                    .boxed().toList();
+            return ofField.stream().filter(i -> value.matcher(lines.get(i)).find()).findFirst()
+                    .or(() -> ofField.stream().findFirst()).orElse(-1) + 1;
         }
 
         private static String words(FieldFault fault) {
-            return fault.field() + " is " + fault.value() + ": " + fault.problem();
+            return fault.problem().startsWith("is ")
+                    ? fault.field() + ": " + fault.value() + " " + fault.problem()
+                    : fault.field() + " is " + fault.value() + ": " + fault.problem();
         }
     }
 }

@@ -119,6 +119,18 @@ class PolicyPagesTest {
     }
 
     @Test
+    void a_region_that_no_wave_lists_is_a_fault_of_the_waves() {
+        Blob text = Blob.of("spec:\n  waves:\n  - [ap-south]".getBytes(StandardCharsets.UTF_8));
+        var reading = new Reading.ForAll(Policies.builtInGlobal(List.of(Town.AP)));
+
+        assertThat(region.store()
+                .read(new Consistency.Local(),
+                        state -> PolicyCheck.of(state, Optional.empty(), text, reading, new StoredPolicies()))
+                .join().value().faults())
+                .anyMatch(fault -> fault.line() == 2 && fault.words().contains("eu-west is listed in no wave"));
+    }
+
+    @Test
     void a_regions_file_is_checked_against_the_other_files_and_must_be_its_own() {
         var waiting = new Reading.ForRegion(
                 Papers.regionPolicy(Town.AP).with(new RegionPolicy.Gates(0, 70_000, List.of(),
