@@ -263,7 +263,7 @@ async function unseenQuarantine(button, body) {
   }).then(answer => answer.ok ? answer.json() : [401, 404].includes(answer.status) && {}).catch(() => undefined);
   const doubt = `This node does not say whether ${version} is quarantined by now; your reason would override that.`;
   if (!now) return shown.includes(doubt) ? undefined : doubt;
-  return now.quarantine && !shown.includes(now.quarantine) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
+  return now.quarantine && !shown.includes(`(${now.quarantine})`) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
 }
 
 // A version that was never rolled out can be deleted, and its name be given to other files.
@@ -279,7 +279,7 @@ async function unseenStop(button, body) {
   if (button.dataset.post !== '/v1/rollouts') return undefined;
   const {model, version, regions} = JSON.parse(body);
   const serving = await read(`/v1/models/${model}/serving`);
-  if (serving?.status === 401) return undefined;
+  if ([401, 404].includes(serving?.status)) return undefined;
   const stopped = serving?.items?.filter(target => !target.stable).map(target => target.region)
     .filter(region => regions.includes(region) && !button.dataset.unserved?.split(' ').includes(region));
   const shown = dialog.querySelector('#ask-what').textContent;
@@ -291,7 +291,7 @@ async function unseenStop(button, body) {
 // The page as the node makes it now; undefined without an answer in time.
 async function pageNow(patience) {
   const page = await fetch(location.href, {cache: 'no-store', headers: {Accept: 'text/html'}, signal: AbortSignal.timeout(patience)})
-    .then(answer => answer.ok && answer.text()).catch(() => '');
+    .then(answer => (answer.ok || answer.status === 404) && answer.text()).catch(() => '');
   return page ? new DOMParser().parseFromString(page, 'text/html') : undefined;
 }
 
@@ -318,7 +318,8 @@ async function unseenLoss(button) {
   if (!button.dataset.post.endsWith('/abort')) return undefined;
   const now = (await buttonNow('[data-post$="/abort"]', 2000))?.what ?? '';
   const shown = dialog.querySelector('#ask-what').textContent;
-  return now.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:|will not escalate/g)?.some(loss => !shown.includes(loss)) ? `By now: ${now}` : undefined;
+  const losses = words => words.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:|will not escalate/g)?.map(loss => loss.replace(/[.,;]$/, '')) ?? [];
+  return losses(now).some(loss => !losses(shown).includes(loss)) ? `By now: ${now}` : undefined;
 }
 
 const named = words => words?.match(/As of now that is (\S+):/)?.[1];
@@ -349,7 +350,7 @@ async function unseenFailure({dataset: {post}}) {
   const doubt = 'This node does not say whether the version has failed again meanwhile.';
   if (!now?.version && ![401, 404].includes(now?.status)) return dialog.querySelector('#ask-what').textContent.includes(doubt) ? undefined : doubt;
   const words = text => text.replace(/\s+/g, ' ');
-  return now?.quarantine && !words(dialog.querySelector('#ask-what').textContent).includes(words(now.quarantine))
+  return now?.quarantine && !words(dialog.querySelector('#ask-what').textContent).includes(words(`(${now.quarantine})`))
     ? `By now ${now.version} is quarantined for another reason (${now.quarantine}).` : undefined;
 }
 

@@ -4,7 +4,8 @@ const base64 = bytes => btoa(String.fromCharCode(...bytes));
 const joined = (...parts) => Uint8Array.from(parts.flatMap(part => [...part]));
 const sha = async bytes => new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
 const text = async path => {
-  const answer = await fetch(path, {headers: {'X-Requested-With': 'console'}});
+  const answer = await fetch(path, {headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(15_000)})
+    .catch(() => { throw new Error('the node does not answer. Try again, or open the console of another region'); });
   if (!answer.ok) throw new Error((await answer.json().catch(() => ({}))).detail ?? `${path} answers ${answer.status}`);
   return answer.text();
 };

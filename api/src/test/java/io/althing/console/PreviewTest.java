@@ -182,7 +182,8 @@ class PreviewTest {
         assertThat(exits).extracting(RegionButton::name).containsExactly("Take ap-south out", "Take eu-west out",
                 "Take us-east out");
         assertThat(exits.get(0).words()).contains("eu-west leaves the rollout too");
-        assertThat(exits.get(1).words()).contains("no region changes what it serves").doesNotContain("leaves");
+        assertThat(exits.get(1).words()).contains("eu-west leaves this rollout", "no region changes what it serves")
+                .doesNotContain("the rollout too");
         assertThat(exits.get(1).body()).isEqualTo("{\"version\":\"v2\",\"regions\":[\"eu-west\"]}");
     }
 

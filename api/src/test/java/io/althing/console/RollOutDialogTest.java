@@ -174,6 +174,19 @@ class RollOutDialogTest {
     }
 
     @Test
+    void a_page_that_is_gone_is_not_taken_for_a_silent_node() throws Exception {
+        lookUpGets("Promise.resolve(Response.json({}))");
+        browser.value(
+                """
+                              const next = fetch;
+                              window.fetch = async (to, how) => how.cache ? new Response('<h1>Not found</h1>', {status: 404})
+                        : to.includes('/serving') ? Response.json({status: 404}) : next(to, how);
+                              0""");
+        browser.value(CONFIRM);
+        browser.await("rollouts === 1");
+    }
+
+    @Test
     void a_freeze_that_ends_behind_the_dialog_is_no_longer_named() throws Exception {
         browser.value(
                 """
