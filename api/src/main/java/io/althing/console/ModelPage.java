@@ -39,12 +39,13 @@ import java.util.stream.Stream;
  * @param more whether there are older ones
  * @param rates how often its rollouts and rollbacks succeeded lately
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
+ * @param namesake what became of the model that had the name before, since old links lead here
  */
 public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton>> inOneRegion, RegionChoice regions,
         ModelEntry entry, List<Rollout> open, List<Pointer> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,
-        List<Place> serving, Chart chart, List<SuccessRate> rates, String unread) {
+        List<Place> serving, Chart chart, List<SuccessRate> rates, String unread, Optional<StoryLine.Link> namesake) {
     private static final int HALF = 5_000;
     /** The width of a digit in the chart's labels, in pixels. */
     private static final double LETTER = 8.5;
@@ -101,7 +102,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
                                         Regions.lingering(state, target)))
                                 .toList(),
-                        Chart.NONE, List.of(), ""));
+                        Chart.NONE, List.of(), "", Optional.empty()));
     }
 
     private static List<Rollout> open(RegistryState state, ModelName name) {
@@ -240,24 +241,17 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
 
     ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
         return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, newest, olderOnes,
-                serving,
-                chart,
-                rates,
-                unread);
+                serving, chart, rates, unread, namesake);
     }
 
-    ModelPage with(List<SuccessRate> lately) {
+    ModelPage with(List<SuccessRate> lately, Optional<StoryLine.Link> former) {
         return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
-                serving,
-                chart, lately,
-                unread);
+                serving, chart, lately, unread, former);
     }
 
     ModelPage withoutLog(String why) {
         return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
-                serving,
-                chart, rates,
-                why);
+                serving, chart, rates, why, namesake);
     }
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
@@ -279,7 +273,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         return new ModelPage(layout, recall, inOneRegion, this.regions, entry, open, aliases, segments, versions, more,
                 serving,
                 regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
-                rates, unread);
+                rates, unread, namesake);
     }
 
     /** A version that is monitored has nearly all users for days, and is a canary all that time. */

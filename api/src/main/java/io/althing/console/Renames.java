@@ -3,6 +3,7 @@ package io.althing.console;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.registry.Event;
+import io.althing.registry.Model;
 import io.althing.registry.VersionRef;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,17 +72,28 @@ record Renames(LogWalk log) {
         return known.filter(found -> found.event() instanceof Event.VersionDeleted
                 || (found.event() instanceof Event.VersionRenamed e && e.version().value().equals(version)))
                 .or(() -> departure(model, known.map(Renames::index)))
-                .map(found -> switch (found.event()) {
-                    case Event.ModelRenamed e -> new StoryLine.Link("A model " + model + " was renamed to " + e.to(),
-                            "/console/models/" + e.to() + (version.isEmpty() ? "" : "/versions/" + version));
-                    case Event.VersionRenamed e ->
-                        new StoryLine.Link(model + " " + version + " was renamed to " + e.to(),
-                                "/console/models/" + model + "/versions/" + e.to());
-                    default -> new StoryLine.Link(
-                            (found.event() instanceof Event.ModelDeleted ? "A model " + model : model + " " + version)
-                                    + " was deleted by " + found.happened().who(),
-                            "/console/audit/" + index(found));
-                });
+                .map(found -> link(found, model, version));
+    }
+
+    /** What became of the model that had this one's name before it was created. */
+    Optional<StoryLine.Link> namesake(Model model) {
+        String name = model.name().value();
+        return departure(name, Optional.empty()).filter(found -> !found.happened().time().isAfter(model.createdAt()))
+                .map(found -> link(found, name, ""));
+    }
+
+    private static StoryLine.Link link(LogWalk.Found<?> found, String model, String version) {
+        return switch (found.event()) {
+            case Event.ModelRenamed e -> new StoryLine.Link("A model " + model + " was renamed to " + e.to(),
+                    "/console/models/" + e.to() + (version.isEmpty() ? "" : "/versions/" + version));
+            case Event.VersionRenamed e ->
+                new StoryLine.Link(model + " " + version + " was renamed to " + e.to(),
+                        "/console/models/" + model + "/versions/" + e.to());
+            default -> new StoryLine.Link(
+                    (found.event() instanceof Event.ModelDeleted ? "A model " + model : model + " " + version)
+                            + " was deleted by " + found.happened().who(),
+                    "/console/audit/" + index(found));
+        };
     }
 
     /** Several models may have had the name: the first that lost it after an audit entry, or else the last. */

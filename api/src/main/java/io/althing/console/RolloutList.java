@@ -179,11 +179,14 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                 && fitsModel(state, rollout);
     }
 
-    /** Whether the chosen region has left a rollout that went on without it. */
+    /** Whether the chosen region has left a rollout that went on without it. An abort takes all the others out, at its own revision. */
     private boolean leftRegion(RegistryState state, Rollout rollout) {
-        return rollout.state() != State.ABORTED && search.get("region")
+        return search.get("region")
                 .flatMap(region -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region)))
-                .filter(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK).isPresent();
+                .filter(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK)
+                .filter(part -> rollout.state() != State.ABORTED || part.revision() < rollout.revision()
+                        || part.recovery() != RegionRollout.Recovery.NONE)
+                .isPresent();
     }
 
     /** The words of the search that are parts of the id. A short one, such as v2, is in many ids by chance. */

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 public record Search(String path, Map<String, String> wanted, Optional<String> from) {
     private static final Pattern ITEM = Pattern.compile("(?:\\\\.?|[^,\\\\])++");
 
+    private static final Pattern BLANK = Pattern.compile("(?U)\\s");
+
     private static final Pattern COMMA_IN_VALUE = Pattern.compile("[<>=] *-?\\d+,\\d+ *(,|$)|= *[(\\[][^,)\\]\\\\]*,");
 
     private static final Pattern SQL = Pattern
@@ -139,7 +141,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
     }
 
     String[] words(String field) {
-        return Hint.folded(text(field)).replace('\t', ' ').replace('\u3000', ' ').replace('\u00a0', ' ').split(" ", -1);
+        return BLANK.split(Hint.folded(text(field)), -1);
     }
 
     /** The address of the same search from another beginning. */

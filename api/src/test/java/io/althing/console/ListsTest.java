@@ -101,7 +101,8 @@ class ListsTest {
         region.propose(Town.OPERATOR,
                 new Command.CreateModel(new ModelName("odd"), "İpek ΠΡΟΣΦΟΡΑ Größe \"XL\" in C:\\Data\n顧客", "ben"));
 
-        for (String word : List.of("ipek", "ΠΡΟΣ", "GRÖßE", "\"xl\"", "c:\\data", "顧客")) {
+        for (String word : List.of("ipek", "ΠΡΟΣ", "GRÖßE", "\"xl\"", "c:\\data", "顧客", "gro\u0308ße",
+                "ipek\u2003data")) {
             assertThat(listed("/console/models?q=" + Search.encoded(word))).as(word).containsExactly("odd");
         }
     }
@@ -286,5 +287,18 @@ class ListsTest {
 
         assertThat(listed("/console/rollouts?state=rolled+back&region=eu-west")).containsExactly(id(1));
         assertThat(listed("/console/rollouts?state=rolled+back&region=ap-south")).isEmpty();
+
+        region.propose(Town.OPERATOR, new Command.AbortRollout(new RolloutId(id(1)), "too early"));
+        assertThat(listed("/console/rollouts?state=rolled+back&region=eu-west")).containsExactly(id(1));
+        assertThat(listed("/console/rollouts?state=rolled+back&region=ap-south")).isEmpty();
+    }
+
+    @Test
+    void a_model_that_took_a_former_name_links_to_the_one_that_had_it() {
+        assertThat(page("/console/models/churn")).doesNotContain("had this name before");
+        region.as(Town.OPERATOR).post("/v1/models/churn/rename", "{\"to\": \"attrition\"}");
+        region.propose(Town.OPERATOR, new Command.CreateModel(new ModelName("churn"), "", "ben"));
+
+        assertThat(page("/console/models/churn")).contains("had this name before", "/console/models/attrition\"");
     }
 }
