@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code model create --if-missing} and {@code version register --wait}, as COMMANDS.md describes them. */
 class ScriptedRegistrationTest {
     private static final String VERSION = "GET /v1/models/m/versions/v1";
+    private static final String UPLOAD = "PUT /v1/artifacts/" + Sha256.of("weights");
     private static final String PENDING = """
             {"model": "m", "version": "v1", "ready": false, "verifiedIn": ["us"]}""";
     private static final String EXISTS = """
@@ -104,16 +105,20 @@ class ScriptedRegistrationTest {
         assertThat(region.asked).isEmpty();
     }
 
+    /** The first region takes the version and then fails, and the other one gets no file until the wait. */
+    private FakeRegion answeringTheWait(FakeRegion other) throws IOException {
+        FakeRegion.endpoints(region, other).write(home.resolve("endpoints.json"));
+        region.answer(VERSION, 503, "{}");
+        return other.answer("GET /v1/models?consistency=linearizable&pageSize=1", 503, "{}");
+    }
+
     @Test
     void a_region_that_refuses_the_file_during_the_wait_gets_it_again() throws IOException {
         try (var eu = new FakeRegion("eu")) {
-            String upload = "PUT /v1/artifacts/" + Sha256.of("weights");
-            FakeRegion.endpoints(region, eu).write(home.resolve("endpoints.json"));
-            region.answer(VERSION, 503, "{}");
-            eu.answer("GET /v1/models?consistency=linearizable&pageSize=1", 503, "{}").answerOnce(upload, 507, "{}")
-                    .answer(upload, 201, "{}").answer(VERSION, 200, PENDING);
+            answeringTheWait(eu).answerOnce(UPLOAD, 507, "{}")
+                    .answer(UPLOAD, 201, "{}").answer(VERSION, 200, PENDING);
             eu.beforeAnswer = () -> {
-                if (eu.asked.stream().filter(asked -> asked.line().equals(upload)).count() > 1) {
+                if (eu.asked.stream().filter(asked -> asked.line().equals(UPLOAD)).count() > 1) {
                     eu.answer(VERSION, 200, PENDING.replace("false", "true"));
                 }
             };
@@ -126,14 +131,11 @@ class ScriptedRegistrationTest {
     @Test
     void a_region_that_answers_the_wait_in_place_of_the_first_gets_the_file_once() throws IOException {
         try (var eu = new FakeRegion("eu")) {
-            String upload = "PUT /v1/artifacts/" + Sha256.of("weights");
-            FakeRegion.endpoints(region, eu).write(home.resolve("endpoints.json"));
-            region.answer(VERSION, 503, "{}");
-            eu.answer("GET /v1/models?consistency=linearizable&pageSize=1", 503, "{}").answer(upload, 201, "{}")
+            answeringTheWait(eu).answer(UPLOAD, 201, "{}")
                     .answerOnce(VERSION, 200, PENDING).answer(VERSION, 200, PENDING.replace("false", "true"));
 
             assertThat(register("--wait")).as(err.toString()).isZero();
-            assertThat(eu.asked).filteredOn(asked -> asked.line().equals(upload)).hasSize(1);
+            assertThat(eu.asked).filteredOn(asked -> asked.line().equals(UPLOAD)).hasSize(1);
         }
     }
 }
