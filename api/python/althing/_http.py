@@ -21,6 +21,8 @@ _CONNECT_SECONDS = 5
 _last_authorities: dict[Path, str] = {}
 # ssl.VERIFY_X509_PARTIAL_CHAIN from Python 3.10 on: a listed intermediate is an authority, too
 _PARTIAL_CHAIN = 0x80000
+# OpenSSL's codes for "not yet valid" and "has expired"
+_OUT_OF_DATE = (9, 10)
 
 
 class NotSent(Exception):
@@ -58,6 +60,8 @@ def exchange(
         except (ConnectionError, ssl.SSLError):
             pass  # a server that refuses a body may say why before it has read all
         response = connection.getresponse()
+        if response.status < 200:
+            raise Unanswered(f"only the interim answer {response.status} was read")
         pause = re.fullmatch(r"[0-9]{1,9}", response.getheader("Retry-After", "").strip())
         named = bool(response.getheader("Althing-Region"))
         answer = Answer(response.status, _object(response.read()), named, int(pause[0]) if pause else 0)
@@ -98,6 +102,10 @@ def _connect(url: str, authorities: Path | None) -> http.client.HTTPConnection:
         node = _node(host, port or 443, authorities) if authorities else None
         return node or _secure(host, port or 443, ssl.create_default_context())
     except ssl.SSLCertVerificationError as error:
+        if error.verify_code in _OUT_OF_DATE:
+            raise Untrusted(
+                f"its {error.verify_message}; check this machine's clock, or renew it, for a node with `althing certs rotate`"
+            ) from None
         raise Untrusted(
             f"its certificate is not trusted ({error.verify_message}). For a node, use the cluster's current"
             " endpoints.json and ca/authorities.pem; for another server, name its authority in SSL_CERT_FILE"
@@ -122,7 +130,9 @@ def _node(host: str, port: int, authorities: Path) -> http.client.HTTPConnection
         context.load_verify_locations(cadata=_last_authorities[authorities])
     try:
         connection = _secure(host, port, context)
-    except ssl.SSLCertVerificationError:
+    except ssl.SSLCertVerificationError as error:
+        if error.verify_code in _OUT_OF_DATE:
+            raise
         return None
     secured: Any = connection.sock
     names = secured.getpeercert().get("subjectAltName", ())

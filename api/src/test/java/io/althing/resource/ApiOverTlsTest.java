@@ -71,6 +71,20 @@ class ApiOverTlsTest {
         }
     }
 
+    @Test
+    void an_expired_certificate_is_not_blamed_on_its_authority(@TempDir Path data) throws Exception {
+        var own = new TlsFiles(data.resolve("node.pem"), data.resolve("node.key"), data.resolve("authorities.pem"));
+        NodeCertificates.create("authority", Duration.ofDays(9),
+                InstantSource.offset(InstantSource.system(), Duration.ofDays(-2)), new SecureRandom())
+                .issue(NODE, Duration.ofHours(1), own);
+        try (TestRegion region = TestRegion.closed(data, store -> store,
+                Settings.on("127.0.0.1", 0).with(new Settings.Certificate(own.certificate(), own.key())))) {
+            URI here = URI.create("https://127.0.0.1:" + region.base().getPort());
+
+            assertThatThrownBy(() -> shown(here, own.authorities())).hasMessageContaining("althing certs rotate");
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(HttpClient.Version.class)
     @Tag("long")

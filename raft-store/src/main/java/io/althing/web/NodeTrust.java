@@ -74,11 +74,12 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         }
     }
 
-    /** @throws CertificateException if it says it is a node's and is by none of the authorities */
+    /** @throws CertificateException if it says it is a node's and is out of date, or by none of the authorities */
     private boolean isNode(X509Certificate[] chain, String authType) throws CertificateException {
         if (chain.length == 0 || !namesNode(chain[0])) {
             return false;
         }
+        requireCurrent(chain[0]);
         try (InputStream pem = new ByteArrayInputStream(EditedText.unmarked(authorities))) {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
@@ -90,6 +91,16 @@ public final class NodeTrust extends X509ExtendedTrustManager {
         } catch (IOException | GeneralSecurityException e) {
             throw new CertificateException("a node's certificate is by none of the authorities in " + authorities + ": "
                     + e.getMessage(), e);
+        }
+    }
+
+    private static void requireCurrent(X509Certificate certificate) throws CertificateException {
+        try {
+            certificate.checkValidity();
+        } catch (CertificateException outOfDate) {
+            throw new CertificateException("a node's certificate is valid only from "
+                    + certificate.getNotBefore().toInstant() + " to " + certificate.getNotAfter().toInstant()
+                    + "; check this machine's clock, or renew it with `althing certs rotate`", outOfDate);
         }
     }
 
