@@ -24,7 +24,8 @@ public sealed interface RegistryAnswer<T> {
         /** The node takes no step forward; it has its quorum, too. */
         public static final String REPLICAS_DIFFER = "replicas-differ";
         private static final Set<String> PASSING = Set.of("bad-signature", "bad-token", "authentication-required",
-                "not-permitted", "body-too-slow", "request-id-reused", "lease-lost", DISK_FULL, REPLICAS_DIFFER);
+                "not-permitted", "body-too-slow", "request-id-reused", "lease-lost", "frozen", DISK_FULL,
+                REPLICAS_DIFFER);
         /** Begins the rule of an answer that is not the registry's own, but that of a proxy before it. */
         public static final String FOREIGN = "status-";
 

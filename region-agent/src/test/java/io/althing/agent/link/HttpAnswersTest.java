@@ -25,6 +25,14 @@ class HttpAnswersTest {
     }
 
     @Test
+    void a_report_that_met_a_freeze_is_said_again() {
+        byte[] problem = "{\"type\":\"https://althing.io/problems/not-now\",\"rule\":\"frozen\"}"
+                .getBytes(StandardCharsets.UTF_8);
+        assertThat(HttpAnswers.written(new NodeClient.Response(409, 0, problem)))
+                .isInstanceOfSatisfying(RegistryAnswer.Rejected.class, no -> assertThat(no.passing()).isTrue());
+    }
+
+    @Test
     void a_page_of_a_proxy_is_no_accepted_write() {
         byte[] page = "<html>sign in</html>".getBytes(StandardCharsets.UTF_8);
         assertThat(HttpAnswers.written(new NodeClient.Response(200, 0, page)))
