@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -88,14 +89,20 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
             Stream<String> objections = others.stream()
                     .filter(other -> !changes.isEmpty()
                             && state.get(Table.REGIONS, other.region().value()).filter(RegionRecord::absent).isEmpty())
-                    .flatMap(other -> PolicyRules.objections(other, policy).stream().map(objection -> other.region()
-                            + " objects: " + objection.field() + " is " + objection.value() + "; "
-                            + objection.bound()));
+                    .flatMap(other -> Stream.concat(objections(other, policy.with(List.of()), ""),
+                            policy.forModels().stream().flatMap(its -> objections(other, its, " to the policy for "
+                                    + Stream.concat(its.selector().models().stream(), its.selector().tags().stream())
+                                            .collect(Collectors.joining(", "))))));
             return new PolicyCheck(faults(conflicts.stream().filter(own).toList(), text),
                     Stream.of(conflicts.stream().filter(own.negate()).map(Active::words), objections,
                             newDatasets(policy), read.doubts().stream()).flatMap(each -> each)
                             .distinct().toList(),
                     changes, Optional.empty(), proposed, revision(), text.digest());
+        }
+
+        private static Stream<String> objections(RegionPolicy other, RegionPolicy policy, String which) {
+            return PolicyRules.objections(other, policy).stream().map(objection -> other.region() + " objects" + which
+                    + ": " + objection.field() + " is " + objection.value() + "; " + objection.bound());
         }
 
         /** Only the region that took such a file holds it so far, and this node does not ask the others. */
