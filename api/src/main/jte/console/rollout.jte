@@ -14,7 +14,7 @@
 <a href="/console/policies/compare?a=0&amp;b=${rollout.policySet()}">Policy set ${rollout.policySet()}</a> <a href="/console/audit?rollout=${rollout.id().value()}">Audit entries with its id</a> <a href="/console/audit?model=${rollout.model().value()}">The model's audit entries</a></p>
 <div class="actions">
 @for(var action : page.actions())
-<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-ends="${page.onStart()}" data-required="${page.promotion().opensWindows(action)}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
+<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-ends="${page.onStart()}" data-required="${page.needsReason(action)}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
 @if(page.recall().isEmpty())<p class="note">Its version was renamed or deleted.</p>
 @elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().words(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>

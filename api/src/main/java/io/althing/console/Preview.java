@@ -133,11 +133,13 @@ record Preview(RegistryState state, Actor reader) {
                 : "";
     }
 
-    /** The regions that leave a rollout although the request does not name them. */
+    /** The regions that leave a rollout by a request that names regions, also those that it does not name. */
     private static String leaving(Outcome.Accepted accepted, List<Region> asked) {
         return events(accepted, Event.RegionRolledBack.class)
-                .filter(left -> !asked.isEmpty() && !asked.contains(left.region()))
-                .map(left -> " " + left.region() + " leaves the rollout too.").distinct().collect(Collectors.joining());
+                .filter(left -> !asked.isEmpty())
+                .map(left -> " " + left.region() + " leaves the rollout"
+                        + (asked.contains(left.region()) ? "." : " too."))
+                .distinct().collect(Collectors.joining());
     }
 
     private String broken(ModelName model, Outcome.Accepted accepted) {
@@ -155,8 +157,9 @@ record Preview(RegistryState state, Actor reader) {
 
     /** Which of the versions that outlast its rollback would now return to this one; empty if none would. */
     String wayBack(ModelName model, List<VersionId> served, VersionId version, List<Region> regions) {
-        if (!(outcome(new Command.RollbackModel(model, Optional.of(version), Optional.empty(), regions,
-                REASON)) instanceof Outcome.Accepted after)) {
+        if (onlyCanary(model, version)
+                || !(outcome(new Command.RollbackModel(model, Optional.of(version), Optional.empty(), regions,
+                        REASON)) instanceof Outcome.Accepted after)) {
             return "";
         }
         String names = served.stream()
@@ -170,6 +173,15 @@ record Preview(RegistryState state, Actor reader) {
                 ? ""
                 : " A rollback of " + names + " would now return to " + version
                         + ". Afterwards it needs another good version that the region has served, and fails without one.";
+    }
+
+    /** The users of a holdback would get such a version, but no region would return to it. */
+    private boolean onlyCanary(ModelName model, VersionId version) {
+        List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
+        return targets.stream().flatMap(target -> target.canary().stream())
+                .anyMatch(share -> share.version().equals(version))
+                && targets.stream().noneMatch(
+                        target -> state.get(Table.SERVED, Table.key(model, target.region(), version)).isPresent());
     }
 
     private boolean staysServed(VersionRef version, Outcome.Accepted after) {

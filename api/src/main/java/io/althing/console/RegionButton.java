@@ -50,7 +50,7 @@ public record RegionButton(String name, String verb, String body, String words) 
                     Recall there = recall.only(preview, rollout.model(), region).with(preview, rollout.model(),
                             rollout.version());
                     return new RegionButton("Take " + region + " out", "rollback", there.body(rollout.version()),
-                            region + " leaves this rollout. " + there.words(rollout.version()));
+                            there.words(rollout.version()));
                 }).toList();
     }
 }

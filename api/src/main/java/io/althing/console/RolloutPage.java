@@ -121,6 +121,10 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
         };
     }
 
+    public boolean needsReason(Action action) {
+        return promotion.opensWindows(action) || action.name().equals("Reject");
+    }
+
     private boolean may(Actor.Role role) {
         return layout.has(role) && layout.reaches(journey.rollout());
     }

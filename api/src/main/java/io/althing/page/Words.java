@@ -19,9 +19,12 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Things of the registry as people read them. */
@@ -36,9 +39,14 @@ public final class Words {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
-    /** Where a region stands. An abort rolls nothing back where the rollout had not begun. */
+    /** Where a region stands. Nothing is rolled back where the rollout had not begun, unless the region had the version before. */
     public static String phase(Rollout rollout, RegionRollout part) {
-        return rollout.state() == Rollout.State.ABORTED && part.step() < 0 ? "not begun" : of(part.phase());
+        boolean spared = rollout.state() == Rollout.State.ABORTED || (part.phase() == RegionRollout.Phase.ROLLED_BACK
+                && !part.previous().equals(Optional.of(rollout.version())));
+        if (part.step() >= 0 || !spared) {
+            return of(part.phase());
+        }
+        return rollout.state().active() || rollout.state().analysed() ? "left out" : "not begun";
     }
 
     /** A share of traffic. */
@@ -103,21 +111,33 @@ public final class Words {
 
     /** A sentence for each event that has one; a reason that several share stands in the first. A vote's result is no reason. */
     public static List<String> of(List<Event> events) {
+        return sentences(events, Words::of);
+    }
+
+    private static List<String> sentences(List<Event> events, Function<Event, Optional<String>> sentence) {
         List<String> lines = new ArrayList<>();
-        events.forEach(event -> of(event)
+        events.forEach(event -> sentence.apply(event)
                 .map(words -> event instanceof Event.RollbackVoteSettled ? words : unsaid(words, lines))
                 .ifPresent(lines::add));
         return lines;
     }
 
-    /** The sentences for all events of an entry. An abort rolls back only the regions whose traffic it changes. */
+    /** The sentences for all events of an entry. Only a region whose traffic changes is rolled back, and an abort does not name the others. */
     public static List<String> ofEntry(List<Event> events) {
         boolean abort = events.stream()
                 .anyMatch(event -> event instanceof Event.RolloutMoved e && e.state() == Rollout.State.ABORTED);
-        return of(events.stream().filter(event -> !(abort && event instanceof Event.RegionRolledBack left
-                && events.stream().noneMatch(
-                        other -> other instanceof Event.TargetChanged target && target.region().equals(left.region()))))
-                .toList());
+        Set<String> said = new HashSet<>();
+        return sentences(events, event -> {
+            if (!(event instanceof Event.RegionRolledBack left)) {
+                return of(event);
+            }
+            boolean moved = events.stream().anyMatch(
+                    other -> other instanceof Event.TargetChanged target && target.region().equals(left.region()));
+            return (moved || left.gradual() || left.watching()
+                    ? of(event)
+                    : Optional.of(left.region() + " leaves the rollout" + ofRollback(left.why())))
+                    .filter(words -> (moved || !abort) && said.add(words));
+        });
     }
 
     private static String in(Optional<GitCommit> commit) {

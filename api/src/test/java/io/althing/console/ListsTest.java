@@ -288,6 +288,9 @@ class ListsTest {
         assertThat(listed("/console/rollouts?state=rolled+back&region=eu-west")).containsExactly(id(1));
         assertThat(listed("/console/rollouts?state=rolled+back&region=ap-south")).isEmpty();
 
+        assertThat(page("/console/rollouts/" + id(1))).contains("eu-west leaves the rollout")
+                .doesNotContain("eu-west rolled back");
+
         region.propose(Town.OPERATOR, new Command.AbortRollout(new RolloutId(id(1)), "too early"));
         assertThat(listed("/console/rollouts?state=rolled+back&region=eu-west")).containsExactly(id(1));
         assertThat(listed("/console/rollouts?state=rolled+back&region=ap-south")).isEmpty();

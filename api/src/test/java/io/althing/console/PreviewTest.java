@@ -73,6 +73,23 @@ class PreviewTest {
         town.live(Town.V2);
         assertThat(Recall.of(town.state(), DIGITS, FRAME).words(Town.V1))
                 .contains("will serve digits v2 to everybody.", "A rollback of v2 would now return to v1");
+        assertThat(Recall.of(town.state(), DIGITS, FRAME).words(Town.V2)).doesNotContain("A rollback of v1");
+    }
+
+    @Test
+    void a_region_that_left_before_its_first_step_was_not_rolled_back() {
+        Town plain = Town.serving();
+        RolloutId id = plain.rollout(Town.V2);
+        plain.advance(id, Town.AP);
+        plain.does(Town.OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(Town.V2), Optional.empty(),
+                List.of(Town.EU), "not here"));
+        assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().journey().parts())
+                .extracting(Journey.Part::phase).containsExactly("canary", "left out", "waiting");
+
+        plain.does(Town.OPERATOR,
+                new Command.RollbackModel(DIGITS, Optional.of(Town.V2), Optional.empty(), List.of(), "harm"));
+        assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().journey().parts())
+                .extracting(Journey.Part::phase).containsExactly("rolled back", "not begun", "not begun");
     }
 
     @Test
@@ -182,7 +199,7 @@ class PreviewTest {
         assertThat(exits).extracting(RegionButton::name).containsExactly("Take ap-south out", "Take eu-west out",
                 "Take us-east out");
         assertThat(exits.get(0).words()).contains("eu-west leaves the rollout too");
-        assertThat(exits.get(1).words()).contains("eu-west leaves this rollout", "no region changes what it serves")
+        assertThat(exits.get(1).words()).contains("eu-west leaves the rollout.", "no region changes what it serves")
                 .doesNotContain("the rollout too");
         assertThat(exits.get(1).body()).isEqualTo("{\"version\":\"v2\",\"regions\":[\"eu-west\"]}");
     }
