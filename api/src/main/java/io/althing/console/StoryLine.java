@@ -48,7 +48,9 @@ public record StoryLine(Happened entry, List<Link> links) {
                 .flatMap(id -> subjects.of(id).stream().map(subject -> new Link(
                         "rollout of " + (models.size() > 1 ? subject.model() + " " : "") + subject.version(),
                         "/console/rollouts/" + id)));
-        return new StoryLine(Happened.of(entry).about(models),
+        // each of a node's activities names its own model
+        boolean ofNode = entry.events(Event.OfNode.class).findAny().isPresent();
+        return new StoryLine(Happened.of(entry).about(ofNode ? Set.of() : models),
                 Stream.of(models.stream().limit(MOST).map(model -> new Link(model, "/console/models/" + model)),
                         versions, rollouts, votes(entry, subjects), policies(entry)).flatMap(each -> each).toList());
     }

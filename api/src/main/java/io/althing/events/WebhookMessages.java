@@ -155,7 +155,8 @@ final class WebhookMessages {
     private Optional<JsonNode> chat(Webhook webhook, long auditIndex, byte[] entry) {
         List<CloudEvents.Single> kinds = cloudEvents.each(auditIndex, entry);
         AuditEntryCodec.Entry read = codec.read(entry);
-        List<Event> events = read.events().stream().map(event -> withKept(event, read)).toList();
+        List<Event> events = read.events().stream()
+                .map(event -> Words.withoutSpared(withKept(event, read), read.events())).toList();
         List<Integer> told = IntStream.range(0, events.size())
                 .filter(i -> webhook.wants(kinds.get(i).kind()) && Words.of(events.get(i)).isPresent()).boxed()
                 .toList();

@@ -109,7 +109,7 @@ public final class Words {
         return version.map(VersionId::value).orElse("nothing");
     }
 
-    /** A sentence for each event that has one; a reason that several share stands in the first. A vote's result is no reason. */
+    /** A sentence for each event that has one; a reason that several share stands in the first. A vote's result is no reason, and a node's activities are unrelated. */
     public static List<String> of(List<Event> events) {
         return sentences(events, Words::of);
     }
@@ -117,7 +117,9 @@ public final class Words {
     private static List<String> sentences(List<Event> events, Function<Event, Optional<String>> sentence) {
         List<String> lines = new ArrayList<>();
         events.forEach(event -> sentence.apply(event)
-                .map(words -> event instanceof Event.RollbackVoteSettled ? words : unsaid(words, lines))
+                .map(words -> event instanceof Event.RollbackVoteSettled || event instanceof Event.OfNode
+                        ? words
+                        : unsaid(words, lines))
                 .ifPresent(lines::add));
         return lines;
     }
@@ -129,7 +131,7 @@ public final class Words {
         Set<String> said = new HashSet<>();
         return sentences(events, event -> {
             if (!(event instanceof Event.RegionRolledBack left)) {
-                return of(event);
+                return of(withoutSpared(event, events));
             }
             boolean moved = events.stream().anyMatch(
                     other -> other instanceof Event.TargetChanged target && target.region().equals(left.region()));
@@ -138,6 +140,24 @@ public final class Words {
                     : Optional.of(left.region() + " leaves the rollout" + ofRollback(left.why())))
                     .filter(words -> (moved || !abort) && said.add(words));
         });
+    }
+
+    /** A rollback without the regions that only leave its rollout, since their users never got the version. */
+    public static Event withoutSpared(Event event, List<Event> entry) {
+        return event instanceof Event.ModelRolledBack back
+                ? new Event.ModelRolledBack(back.model(), back.version(), affected(back, entry), back.reason(),
+                        back.kept())
+                : event;
+    }
+
+    public static List<Region> affected(Event.ModelRolledBack back, List<Event> entry) {
+        return back.regions().stream().filter(region -> entry.stream()
+                .anyMatch(event -> event instanceof Event.TargetChanged e && e.region().equals(region)
+                        && e.model().equals(back.model()))
+                || entry.stream()
+                        .noneMatch(event -> event instanceof Event.RegionRolledBack e && e.region().equals(region)
+                                && !e.watching()))
+                .toList();
     }
 
     private static String in(Optional<GitCommit> commit) {

@@ -1,0 +1,37 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.page.Words;
+import io.althing.registry.Activity;
+import io.althing.registry.Event;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Town;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class HistoryLinesTest {
+    private static Event refused(String what) {
+        return new Activity(Activity.Kind.ATTEMPTS_REFUSED, Optional.of("ann"), Optional.empty(), what + ": 403", 1,
+                Town.NOON, Town.NOON).event();
+    }
+
+    @Test
+    void each_refusal_names_its_caller() {
+        assertThat(Words.ofEntry(List.of(refused("abort A"), refused("abort B")))).hasSize(2)
+                .allMatch(line -> line.endsWith("asked by ann"));
+    }
+
+    @Test
+    void a_rollback_names_only_the_regions_whose_users_got_the_version() {
+        var id = new RolloutId("0".repeat(26));
+
+        assertThat(
+                Words.ofEntry(List.of(new Event.ModelRolledBack(Town.DIGITS, Town.V2, List.of(Town.AP, Town.EU), "bad"),
+                        new Event.RegionRolledBack(id, Town.AP, false, false, 0, "bad"),
+                        new Event.TargetChanged(Town.DIGITS, Town.AP, Optional.of(Town.V1), Optional.empty(), "bad"),
+                        new Event.RegionRolledBack(id, Town.EU, false, false, 0, "bad"))))
+                .contains("digits v2 rolled back by a person in ap-south: bad", "eu-west leaves the rollout");
+    }
+}
