@@ -10,9 +10,7 @@
 @if(excerpt.equals(page.model().description()))<p class="lead description">${excerpt}</p>
 @else<p class="lead">${excerpt}</p>
 <details id="whole-description"><summary>The whole description</summary><p class="description">${page.model().description()}</p></details>@endif
-@if(page.namesake().isPresent())
-<p class="note">Another model had this name before, and older links may mean that one. <a href="${page.namesake().get().address()}">${page.namesake().get().words()}</a>.</p>
-@endif
+@template.console.namesake(page = page)
 @if(page.segments().held().isPresent())
 !{var held = page.segments().held().get();}
 <p>The segment ${held.name()} of <a href="/console/models/${held.model().value()}">${held.model().value()}</a>: in each region that serves both, this model answers the users whose ${held.attribute()} is ${String.join(" or ", held.values())}.</p>

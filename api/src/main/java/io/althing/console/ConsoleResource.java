@@ -253,7 +253,7 @@ public final class ConsoleResource implements Resource {
                     .with(history.reports(model, MANY).stream()
                             .filter(report -> !report.at().isBefore(page.model().createdAt())).toList(),
                             api.clock().instant())
-                    .with(rates.of(page.model(), api.clock().instant()), new Renames(log).namesake(page.model()));
+                    .with(rates.of(page.model(), api.clock().instant())).with(new Renames(log));
         } catch (ColdStoreFault away) {
             return versions(page, List.of()).withoutLog(String.valueOf(away.getMessage()));
         }

@@ -244,9 +244,14 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                 serving, chart, rates, unread, namesake);
     }
 
-    ModelPage with(List<SuccessRate> lately, Optional<StoryLine.Link> former) {
+    ModelPage with(Renames renames) {
         return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
-                serving, chart, lately, unread, former);
+                serving, chart, rates, unread, renames.namesake(model()));
+    }
+
+    ModelPage with(List<SuccessRate> lately) {
+        return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, versions, more,
+                serving, chart, lately, unread, namesake);
     }
 
     ModelPage withoutLog(String why) {

@@ -4,6 +4,7 @@ import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
+import io.althing.registry.ModelName;
 import io.althing.registry.VersionRef;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ record Renames(LogWalk log) {
 
     private Optional<LogWalk.Found<?>> leadingTo(VersionRef name, Optional<Long> start) {
         EntryFilter model = LogWalk.about(name.model());
-        return latest(Stream.of(last(Event.ModelRenamed.class, model, start, event -> event.to().equals(name.model())),
+        return latest(Stream.of(arrival(name.model(), start),
                 last(Event.VersionRenamed.class, model.with(EntryField.VERSION, name.version().value()), start,
                         event -> event.to().equals(name.version()))));
     }
@@ -75,11 +76,24 @@ record Renames(LogWalk log) {
                 .map(found -> link(found, model, version));
     }
 
-    /** What became of the model that had this one's name before it was created. */
+    /** What became of the other model that had this one's name last. */
     Optional<StoryLine.Link> namesake(Model model) {
         String name = model.name().value();
-        return departure(name, Optional.empty()).filter(found -> !found.happened().time().isAfter(model.createdAt()))
+        return departure(name, Optional.empty()).filter(found -> !isOwn(found, model))
                 .map(found -> link(found, name, ""));
+    }
+
+    /** Whether the model itself left its name then, and came back to it. */
+    private boolean isOwn(LogWalk.Found<?> departure, Model model) {
+        Optional<LogWalk.Found<?>> rename = arrival(model.name(), Optional.empty());
+        for (int i = 0; i < MOST && rename.isPresent() && index(rename.get()) > index(departure); i++) {
+            rename = arrival(((Event.ModelRenamed) rename.get().event()).model(), Optional.of(index(rename.get()) - 1));
+        }
+        return rename.filter(found -> index(found) == index(departure)).isPresent();
+    }
+
+    private Optional<LogWalk.Found<?>> arrival(ModelName name, Optional<Long> start) {
+        return last(Event.ModelRenamed.class, LogWalk.about(name), start, event -> event.to().equals(name));
     }
 
     private static StoryLine.Link link(LogWalk.Found<?> found, String model, String version) {

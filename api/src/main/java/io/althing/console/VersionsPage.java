@@ -177,7 +177,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         Optional<VersionChoice> form = choice.flatMap(asked -> asked.a().equals(asked.b()) && fault.isEmpty()
                 ? VersionChoice.around(model(), newest, more, asked.b())
                 : Optional.of(new VersionChoice(model(), newest, more, asked.a(), asked.b())));
-        return new VersionsPage(parent,
+        return new VersionsPage(parent.with(new Renames(log)),
                 columns.stream().map(column -> told(column, newest, more, log, store)).toList(), form, fault);
     }
 

@@ -304,4 +304,16 @@ class ListsTest {
 
         assertThat(page("/console/models/churn")).contains("had this name before", "/console/models/attrition\"");
     }
+
+    @Test
+    void an_older_model_that_takes_a_former_name_says_so_unless_that_was_its_own() {
+        region.propose(Town.OPERATOR, new Command.CreateModel(new ModelName("next"), "", "ben"));
+        region.as(Town.OPERATOR).post("/v1/models/churn/rename", "{\"to\": \"old\"}");
+        region.as(Town.OPERATOR).post("/v1/models/old/rename", "{\"to\": \"churn\"}");
+        assertThat(page("/console/models/churn")).doesNotContain("had this name before");
+
+        region.as(Town.OPERATOR).post("/v1/models/churn/rename", "{\"to\": \"old\"}");
+        region.as(Town.OPERATOR).post("/v1/models/next/rename", "{\"to\": \"churn\"}");
+        assertThat(page("/console/models/churn")).contains("had this name before", "/console/models/old\"");
+    }
 }
