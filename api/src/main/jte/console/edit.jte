@@ -9,7 +9,7 @@
 @if(!page.layout().registers())<p>This needs the role operator for ${page.layout().modelNames()}. Ask an operator, or an administrator for a token: <code>althing token issue YOU --role operator</code></p>
 @elseif(page.refusal().isPresent())<section class="needs"><h2>Not possible now</h2><p>${page.refusal().get()}</p></section>
 @else
-<section><form id="${Words.of(page.act())}" class="form" autocomplete="off" data-path="${page.path()}" data-revision="${page.revision()}">
+<section><form id="${Words.of(page.act())}" class="form" autocomplete="off" data-path="${page.path()}" data-revision="${page.revision()}" data-created="${page.created()}">
 @if(page.act() == EditPage.Act.EDIT)
 <label>Description <textarea name="description" rows="3">&#10;${page.description()}</textarea></label>
 @if(page.version().isEmpty())<label>Owner <input name="owner" value="${page.model().model().owner()}" required></label>@endif

@@ -133,6 +133,11 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
         return version.map(VersionEntry::revision).orElse(model.revision());
     }
 
+    /** Tells it from one that takes its name later. */
+    public String created() {
+        return version.map(entry -> entry.version().createdAt()).orElse(model.model().createdAt()).toString();
+    }
+
     private static Optional<String> mlflowStage(RegistryState state, ModelName model, Optional<VersionEntry> version) {
         return Stream.of(DeclaredStage.PRODUCTION, DeclaredStage.STAGING)
                 .filter(stage -> version.map(entry -> entry.declaredStage() == stage)

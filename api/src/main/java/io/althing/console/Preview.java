@@ -87,7 +87,8 @@ record Preview(RegistryState state, Actor reader) {
         return switch (outcome(new Command.RollbackModel(model, version, Optional.empty(), regions, REASON))) {
             case Outcome.Rejected refused ->
                 " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
-                        ? refused.rejection().detail()
+                        ? refused.rejection().detail().replaceFirst("To serve nothing: .*? --reason TEXT",
+                                "$0, or \"Stop serving\" on the model's page")
                         : refused.rejection().detail().replaceFirst("\\. (?!Not confirmed yet).*", "")
                                 + buttons(model, refused.rejection()));
             case Outcome.Accepted accepted -> {

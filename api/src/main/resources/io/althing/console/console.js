@@ -226,10 +226,20 @@ function quarantineButtons(refusal) {
     .filter(button => refusal.includes(` ${JSON.parse(button.dataset.body).version} is already rolled back or stopped`));
 }
 
-// Where the node would not choose a version, each one that may be meant is a click away.
+// The buttons for the stop that a refusal advises.
+function stopButtons(refusal) {
+  const [advice, named] = refusal.match(/To serve nothing: althing model stop \S+(?: --regions (\S+))?/) ?? [];
+  return [...content.querySelectorAll('button[data-post$="/stop"]:enabled')].filter(button => {
+    const {regions} = JSON.parse(button.dataset.body);
+    return advice && (named ? regions?.every(region => named.split(',').includes(region)) : !regions);
+  });
+}
+
+// Where the node would not choose a version, each one that may be meant is a click away. So is the stop where there is no way back.
 function offerVersions({what = ''}) {
   dialog.querySelector('#ask-versions').replaceChildren(...[...quarantineButtons(what), ...what.includes('press "Roll back" beside') ? servedButtons() : []]
-    .map(button => Object.assign(button.cloneNode(), {textContent: `${button.textContent} ${JSON.parse(button.dataset.body).version}`})));
+    .map(button => Object.assign(button.cloneNode(), {textContent: `${button.textContent} ${JSON.parse(button.dataset.body).version}`})),
+  ...stopButtons(what).map(button => button.cloneNode(true)));
 }
 
 // What is changed after the press would not be sent.
@@ -490,8 +500,8 @@ function takenBack(post, said, wanted, button) {
   }
   if (act !== 'rollback') return undefined;
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
-    + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT` : '';
-  const done = button.matches('.stop') ? `rolled back in ${regions.join(', ')}` : 'quarantined';
+    + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT, or "Stop serving" on the model's page` : '';
+  const done = button.matches('.stop') ? `rolled back, and will not be served in ${regions.join(', ')}` : 'quarantined';
   return {
     result: `${version} is ${done}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
     kept, stays: chosen || kept || segments, asked: mayStillServe(model, version, concerned, segments),

@@ -11,7 +11,7 @@ const DOUBT = 'may have taken effect';
 
 function refusal(status, said) {
   if (status === 401) return new Error('Your sign-in has ended. Sign in again in another tab, and press the button once more');
-  if (status === 412 && form.dataset.revision) return new Error('This has changed since you opened the page, so your change was not made. Copy what you typed, and reload the page');
+  if (status === 412 && form.dataset.revision) return new Error('This has changed since you opened the page, so your change was not made. Copy what you typed, and reload the page', {cause: status});
   if (status === 412) return new Error(`Somebody changed this a moment ago, so your change was not made. ${AGAIN} to check it again`);
   return new Error(said?.detail ?? `The node answers ${status}`);
 }
@@ -296,16 +296,31 @@ async function newVersion() {
 
 const asShown = () => ({'If-Match': `"${form.dataset.revision}"`});
 
+// The page as the node makes it now; an empty one without an answer.
+async function pageNow() {
+  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(15_000)}).then(answer => answer.text()).catch(() => '');
+  return new DOMParser().parseFromString(page, 'text/html');
+}
+
 // Sends only what was changed, so that the rest keeps its exact text and others' changes of it.
 function edit() {
-  const {path} = form.dataset;
+  const {path, created} = form.dataset;
+  const shown = form.innerHTML;
+  // the revision also rises with what the form does not show, as when a region has fetched a version's files
+  const save = body => change('PATCH', `/v1${path}`, body, asShown()).catch(async refused => {
+    // pages come from the node's own copy, which is current after this read
+    const now = refused.cause === 412 && !unsettled.open && (await ask('GET', `/v1${path}`)).status === 200 && (await pageNow()).querySelector('#edit');
+    if (now?.innerHTML !== shown || now.dataset.created !== created || now.dataset.revision === form.dataset.revision) throw refused;
+    form.dataset.revision = now.dataset.revision;
+    return save(body);
+  });
   const changed = input => input && input.value !== (input.matches('input') ? input.defaultValue.replace(/[\r\n]/g, '') : input.defaultValue);
   onSubmit(async () => {
     const rows = [...form.querySelectorAll('.tag')].map(row => ({key: row.dataset.key, text: row.querySelector('textarea'), removed: row.querySelector('input').checked}));
     const tags = {...Object.fromEntries(rows.filter(row => !row.removed && changed(row.text)).map(row => [row.key, row.text.value.trim()])), ...pairs('tags')};
     const untag = rows.filter(row => row.removed && !Object.hasOwn(tags, row.key)).map(row => row.key);
     const texts = ['description', 'owner'].filter(name => changed(form.elements[name])).map(name => [name, field(name)]);
-    if (texts.length || untag.length || Object.keys(tags).length) await change('PATCH', `/v1${path}`, {...Object.fromEntries(texts), tags, untag}, asShown());
+    if (texts.length || untag.length || Object.keys(tags).length) await save({...Object.fromEntries(texts), tags, untag});
     return `/console${path}`;
   });
 }
@@ -326,8 +341,7 @@ async function requireSameLoss(path) {
   const {status, said} = await ask('GET', `/v1${path}`);
   if (status === 404 && unsettled.open) return;
   if (status !== 200) throw status ? refusal(status, said) : new Error(`This node gave no answer. ${AGAIN}`);
-  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(15_000)}).then(answer => answer.text()).catch(() => '');
-  const now = new DOMParser().parseFromString(page, 'text/html').querySelector('#loss');
+  const now = (await pageNow()).querySelector('#loss');
   if (now?.dataset.loss !== document.querySelector('#loss').dataset.loss) {
     throw new Error(`Nothing was deleted: ${now ? 'what would go has changed since you opened the page' : 'the node does not offer this deletion now'}. Reload the page`);
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.catalog.ModelEntry;
 import io.althing.http.Settings;
 import io.althing.registry.CatalogCommand;
+import io.althing.registry.Command;
 import io.althing.registry.TagText;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
@@ -68,6 +69,25 @@ class EditFormsTest {
         browser.press("Save");
         browser.await("document.body.innerText.includes('changed since you opened the page')");
         browser.requireAccessible("edit");
+    }
+
+    @Test
+    void an_edit_is_saved_although_a_region_has_fetched_the_files_meanwhile() throws Exception {
+        browser.follow("v1");
+        browser.follow("Edit");
+        region.propose(Town.node(Town.US), new Command.ConfirmArtifacts(Town.DIGITS, Town.V1, Town.US));
+        browser.type("[name=description]", "trained in May");
+        browser.press("Save");
+        arrive("/digits/versions/v1");
+        assertThat(browser.text()).contains("trained in May");
+    }
+
+    @Test
+    void a_rollback_without_a_way_back_offers_the_stop() throws Exception {
+        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 0);
+        browser.await("content.innerText.includes('Stop serving')");
+        browser.press("Emergency rollback");
+        browser.await("document.querySelector('#ask-versions').textContent === 'Stop serving'");
     }
 
     @Test

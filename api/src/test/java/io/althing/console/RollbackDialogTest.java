@@ -105,7 +105,8 @@ class RollbackDialogTest {
         browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000);" + CONFIRM);
         browser.await("ask.innerText.includes('By now this takes back v3')");
         confirmUntil("document.querySelector('#ask-cancel').textContent === 'Close' || !ask.open");
-        assertThat(browser.text()).contains("v3 is rolled back in ap-south. If another version does harm");
+        assertThat(browser.text())
+                .contains("v3 is rolled back, and will not be served in ap-south. If another version does harm");
     }
 
     private void v2FollowsV1AndV3FollowsV2() {
@@ -133,7 +134,7 @@ class RollbackDialogTest {
         assertThat(browser.value("ask.querySelector('form').checkValidity()").asBoolean()).isFalse();
 
         browser.type("#ask-words", "v2 is wrong, too");
-        confirmUntil("ask.innerText.includes('v2 is rolled back in eu-west')");
+        confirmUntil("ask.innerText.includes('will not be served in eu-west')");
         assertThat(serves(Town.EU, Town.V1)).isTrue();
     }
 
