@@ -186,13 +186,19 @@ final class RolloutWatch {
     private void outlast(UserError error) {
         boolean passing = error.exitCode() == ExitCode.UNREACHABLE
                 || (error instanceof ApiProblemException said && said.problem().temporary());
+        boolean noQuorum = error instanceof ApiProblemException said && said.problem().type().equals("no-quorum");
         Duration patience = betweenReads.multipliedBy(OUTAGE);
-        if (!shown || !passing || (lostAt.isPresent() && System.nanoTime() - lostAt.getAsLong() > patience.toNanos())) {
+        if (!shown || !passing
+                || (!noQuorum && lostAt.isPresent() && System.nanoTime() - lostAt.getAsLong() > patience.toNanos())) {
             throw error;
         }
         if (lostAt.isEmpty()) {
+            cluster.progress(noQuorum
+                    ? "no region has a quorum now; still watching"
+                    : "no region answers now; trying again for " + patience.toSeconds() + " s");
+        }
+        if (lostAt.isEmpty() || noQuorum) {
             lostAt = OptionalLong.of(System.nanoTime());
-            cluster.progress("no region answers now; trying again for " + patience.toSeconds() + " s");
         }
         emptyStreams = 0;
         confirmBy = OptionalLong.empty();

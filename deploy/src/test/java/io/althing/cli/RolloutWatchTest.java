@@ -64,6 +64,29 @@ class RolloutWatchTest {
     }
 
     @Test
+    void a_watch_whose_stream_is_closed_outlasts_a_long_loss_of_the_quorum(@TempDir Path dir) throws Exception {
+        String read = "GET /v1/rollouts/" + ExitCodesTest.ID;
+        try (var us = new FakeRegion("us-east")) {
+            us.answer(EVENTS, 200, "").answerOnce(read, 200, "{\"rollout\": {\"state\": \"running\"}}")
+                    .answer(read, 503, "{\"type\": \"https://althing.io/problems/no-quorum\"}");
+            // more tries than fit into the time for which a watch outlasts silence
+            us.beforeAnswer = () -> {
+                if (us.asked.stream().filter(asked -> asked.line().equals(read)).count() > 130) {
+                    us.answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+                }
+            };
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var said = new StringWriter();
+
+            new CommandLine(new ExitCodesTest.QuickWatch()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                    .execute("--target", file.toString());
+
+            assertThat(said.toString()).containsOnlyOnce("no region has a quorum now").contains("was aborted");
+        }
+    }
+
+    @Test
     void a_watch_outlasts_a_moment_in_which_its_only_region_gives_no_answer(@TempDir Path dir) throws Exception {
         try (var us = new FakeRegion("us-east")) {
             String read = "GET /v1/rollouts/" + ID;
