@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -137,9 +138,18 @@ final class UnfreezeCommand implements Callable<Integer> {
         if (theirs.isEmpty() && !models.isEmpty()) {
             throw notFrozen(client, models);
         }
-        throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID"
-                + (models.isEmpty() ? "" : " --models '" + String.join(",", models) + "'") + "`:\n"
-                + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
+        if (models.isEmpty()) {
+            throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID`:\n"
+                    + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
+        }
+        throw UserError.usage(theirs.size() + " freezes hold " + String.join(", ", models) + "; lift one at a time:\n"
+                + theirs.stream()
+                        .map(freeze -> FreezeCommand.line(freeze) + "\n  althing unfreeze " + Views.text(freeze, "id")
+                                + " --models '"
+                                + IntStream.range(0, models.size()).filter(i -> wanted.get(i).test(freeze))
+                                        .mapToObj(models::get).collect(Collectors.joining(","))
+                                + "'")
+                        .collect(Collectors.joining("\n")));
     }
 
     private static UserError notFrozen(ApiClient client, List<String> models) {

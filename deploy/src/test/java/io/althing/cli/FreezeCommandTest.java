@@ -110,7 +110,8 @@ class FreezeCommandTest {
 
         assertThat(run("unfreeze", "--models=fraud")).isEqualTo(2);
         assertThat(run("unfreeze", "--models=iris")).isZero();
-        assertThat(told.toString()).contains("althing unfreeze ID --models 'fraud'", ID + " is lifted for iris");
+        assertThat(told.toString()).contains("althing unfreeze " + ID + " --models 'fraud'",
+                ID + " is lifted for iris");
     }
 
     @Test
