@@ -40,7 +40,7 @@ def version_of(raw: Json) -> Version:
 
 @dataclass(frozen=True)
 class RegionPart:
-    """A rollout in one region. `percent` is the step's weight; in a mirror step, that of the copied requests.
+    """A rollout in one region. `percent` is the step's weight; with `copies`, that of the copied requests in a mirror step.
 
     With `bandit`, it is only the most that a bandit may give the version.
     """
@@ -49,9 +49,10 @@ class RegionPart:
     percent: float
     why: str
     bandit: bool = False
+    copies: bool = False
 
     def __str__(self) -> str:
-        weight = f" at {'up to ' * self.bandit}{self.percent:g} %" if self.phase in ("canary", "monitoring") else ""
+        weight = f" {'with copies of' if self.copies else 'at'} {'up to ' * self.bandit}{self.percent:g} %" if self.phase in ("canary", "monitoring") else ""
         return self.phase + weight + (f" ({self.why})" if self.why else "")
 
 
@@ -91,7 +92,8 @@ def _part(part: Json, whole: Json) -> RegionPart:
         why = part["why"]
     elif part["phase"] == "promoted" and wait.get("rule") not in ("unconfirmed", "open-rollback-vote"):
         why = ""
-    return RegionPart(part["phase"], part["weightBasisPoints"] / 100, why, part["region"] in whole.get("bandits", []))
+    bandit, copies = (part["region"] in whole.get(field, []) for field in ("bandits", "mirrors"))
+    return RegionPart(part["phase"], part["weightBasisPoints"] / 100, why, bandit, copies)
 
 
 @dataclass(frozen=True)

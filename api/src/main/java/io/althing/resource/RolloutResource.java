@@ -7,6 +7,7 @@ import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.http.Ulids;
 import io.althing.http.Wire;
+import io.althing.registry.CanaryShare;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
@@ -15,6 +16,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Questions;
@@ -35,7 +37,7 @@ final class RolloutResource implements Resource {
     record Resumption(RolloutId rollout, String reason, boolean withoutEvidence) {}
 
     private record Whole(Rollout rollout, List<RegionRollout> parts, Map<Region, StepGates.Wait> waits,
-            List<Region> bandits, List<Region> waivable) {}
+            List<Region> bandits, List<Region> mirrors, List<Region> waivable) {}
 
     @Override
     public void bind(Routes routes) {
@@ -123,7 +125,13 @@ final class RolloutResource implements Resource {
                 .ifPresent(wait -> waits.put(part.region(), wait)));
         return new Whole(rollout, parts, waits, rollout.scope().stream()
                 .filter(region -> ModelPolicies.bandit(state, rollout.id(), region).isPresent()).toList(),
+                parts.stream().filter(part -> mirrors(state, rollout, part)).map(RegionRollout::region).toList(),
                 Questions.waivable(state, rollout, now.time()));
+    }
+
+    private static boolean mirrors(RegistryState state, Rollout rollout, RegionRollout part) {
+        return part.compares() && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                .flatMap(ServingTarget::canary).filter(CanaryShare::mirrored).isPresent();
     }
 
     private static Json show(Wire wire, Whole whole) {
@@ -133,6 +141,9 @@ final class RolloutResource implements Resource {
                 Json.array(whole.parts().stream().map(wire::json).toList()), "waits", Json.object(waits)));
         if (whole.rollout().state() == Rollout.State.PAUSED) {
             shown = Wire.with(shown, "waivable", names(whole.waivable()));
+        }
+        if (!whole.mirrors().isEmpty()) {
+            shown = Wire.with(shown, "mirrors", names(whole.mirrors()));
         }
         return whole.bandits().isEmpty()
                 ? shown
