@@ -21,6 +21,7 @@ from ._errors import AlreadyExists, AlthingError, InvalidInput, NotFound, Refuse
 from ._records import Json, Rollback, Rollout, Version, printable, rollout_of, version_of
 
 _POLL_SECONDS = 0.5
+_DOUBT_SECONDS = 10.0
 _CONFIRMATION_SECONDS = 300
 _OUTAGE_SECONDS = 120
 
@@ -144,6 +145,8 @@ class Client:
         name = f"{version.model} {version.version}"
         trouble = ""
         next_upload, pause = 0.0, 1.0
+        start = time.monotonic()
+        doubt_after = _DOUBT_SECONDS
         while not version.ready:
             if time.monotonic() >= end:
                 raise TimedOut(
@@ -158,6 +161,10 @@ class Client:
                 trouble = ", when a region last answered"
             except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
+            if not version.verified_in and time.monotonic() - start >= doubt_after:
+                # behind a load balancer, the node that took the files may be gone although its address answers
+                holders, supplied = dict.fromkeys(holders, "another node"), set()
+                doubt_after = 3 * (time.monotonic() - start)
             if not version.ready and self._api.node not in supplied and time.monotonic() >= next_upload:
                 if self._gather(holders):
                     supplied.add(self._api.node)

@@ -1,6 +1,7 @@
 package io.althing.cli;
 
 import io.althing.client.ApiClient;
+import io.althing.client.ApiResponse;
 import io.althing.client.ArtifactFile;
 import io.althing.client.UserError;
 import java.time.Duration;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -23,6 +25,8 @@ final class FileSupply {
     /** By address, since a region's machine may be replaced. */
     private final Map<ArtifactFile, Set<ApiClient.Place>> holders = new LinkedHashMap<>();
     private final Map<String, Failure> failures = new HashMap<>();
+    private Duration betweenDoubts = FIRST_PAUSE.multipliedBy(2);
+    private OptionalLong nextDoubt = OptionalLong.empty();
 
     /** @param nextTry a {@link System#nanoTime} */
     private record Failure(int count, long nextTry) {}
@@ -39,8 +43,12 @@ final class FileSupply {
         holders.computeIfAbsent(file, first -> new HashSet<>()).addAll(client.only(region).places());
     }
 
-    /** Sends the region the files that it was not sent. After a failure, which gets one warning, calls do nothing for a growing time. */
-    void sendTo(String region) {
+    /**
+     * Sends the files to the region that gave this answer about the pending version, unless it was sent them. After a failure, which gets one warning,
+     * calls do nothing for a growing time.
+     */
+    void sendTo(ApiResponse pending) {
+        String region = pending.region();
         Failure last = failures.getOrDefault(region, new Failure(0, System.nanoTime()));
         if (System.nanoTime() - last.nextTry() < 0) {
             return;
@@ -52,7 +60,7 @@ final class FileSupply {
             if (!missing.isEmpty() && last.count() == 0) {
                 progress.accept(region + " answers now; sending it the files that another node took");
             }
-            missing.forEach(file -> store(file, there));
+            (isDoubtful(pending) ? List.copyOf(holders.keySet()) : missing).forEach(file -> store(file, there));
         } catch (UserError e) {
             if (last.count() == 0) {
                 progress.accept("warning: the version stays pending while no region that has a quorum holds its files."
@@ -61,5 +69,16 @@ final class FileSupply {
             failures.put(region, new Failure(last.count() + 1,
                     System.nanoTime() + (FIRST_PAUSE.toNanos() << Math.min(last.count(), MOST_DOUBLINGS))));
         }
+    }
+
+    /** Behind a load balancer, the node that took the files may be gone although its address answers. No region verifies them then. */
+    private boolean isDoubtful(ApiResponse pending) {
+        long now = System.nanoTime();
+        boolean due = nextDoubt.isPresent() && now - nextDoubt.getAsLong() >= 0;
+        if (due || nextDoubt.isEmpty()) {
+            nextDoubt = OptionalLong.of(now + betweenDoubts.toNanos());
+            betweenDoubts = betweenDoubts.multipliedBy(betweenDoubts.toMinutes() < 2 ? 2 : 1);
+        }
+        return due && pending.json().path("verifiedIn").isEmpty();
     }
 }

@@ -20,11 +20,11 @@ final class ReadyVersion {
     /**
      * The version once it is ready. A cluster that is busy or does not answer is asked again.
      *
-     * @param answering is told each region that says that it is not ready
+     * @param answering is given each answer that says that it is not ready
      * @throws UserError if the time is up or the token is refused; never with the code that says that nothing was changed
      */
     static JsonNode await(Supplier<ApiClient> client, JsonNode registered, Duration patience, Consumer<String> progress,
-            Consumer<String> answering) throws InterruptedException {
+            Consumer<ApiResponse> answering) throws InterruptedException {
         String model = Views.text(registered, "model");
         String name = model + " " + Views.text(registered, "version");
         ApiRequest read = ApiRequest.get("/v1/models/" + model + "/versions/" + Views.text(registered, "version"));
@@ -52,7 +52,7 @@ final class ReadyVersion {
                                 : read);
                 version = answer.json();
                 if (!version.path("ready").asBoolean()) {
-                    answering.accept(answer.region());
+                    answering.accept(answer);
                 }
                 trouble = "";
             } catch (UserError e) {

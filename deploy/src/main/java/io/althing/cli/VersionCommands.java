@@ -181,7 +181,7 @@ final class VersionCommands {
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());
         ApiResponse registered = client.need(call);
-        supply.sendTo(registered.region());
+        supply.sendTo(registered);
         return cluster.print(waits
                 ? ReadyVersion.await(followed, registered.json(), Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),
                         cluster::progress, supply::sendTo)

@@ -105,6 +105,18 @@ class ScriptedRegistrationTest {
         assertThat(region.asked).isEmpty();
     }
 
+    @Test
+    void a_file_that_no_region_verifies_is_sent_again_to_the_same_address() throws IOException {
+        region.answer(VERSION, 200, PENDING.replace("[\"us\"]", "[]"));
+        region.beforeAnswer = () -> {
+            if (region.asked.stream().filter(asked -> asked.line().equals(UPLOAD)).count() > 1) {
+                region.answer(VERSION, 200, PENDING.replace("false", "true"));
+            }
+        };
+
+        assertThat(register("--wait", "--timeout=60")).as(err.toString()).isZero();
+    }
+
     /** The first region takes the version and then fails, and the other one gets no file until the wait. */
     private FakeRegion answeringTheWait(FakeRegion other) throws IOException {
         FakeRegion.endpoints(region, other).write(home.resolve("endpoints.json"));
