@@ -15,6 +15,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -135,12 +136,37 @@ record Preview(RegistryState state, Actor reader) {
     }
 
     /** The regions that leave a rollout by a request that names regions, also those that it does not name. */
-    private static String leaving(Outcome.Accepted accepted, List<Region> asked) {
-        return events(accepted, Event.RegionRolledBack.class)
-                .filter(left -> !asked.isEmpty())
-                .map(left -> " " + left.region() + " leaves the rollout"
-                        + (asked.contains(left.region()) ? "." : " too."))
-                .distinct().collect(Collectors.joining());
+    private String leaving(Outcome.Accepted accepted, List<Region> asked) {
+        List<Event.RegionRolledBack> left = events(accepted, Event.RegionRolledBack.class)
+                .filter(any -> !asked.isEmpty()).toList();
+        return left.stream().map(
+                each -> " " + each.region() + " leaves the rollout" + (asked.contains(each.region()) ? "." : " too."))
+                .distinct().collect(Collectors.joining())
+                + left.stream().map(Event.RegionRolledBack::rollout).distinct().filter(this::isPaused)
+                        .map(id -> new Preview(Registry.after(state, accepted, Instant.now()), reader).resumption(id))
+                        .collect(Collectors.joining());
+    }
+
+    private boolean isPaused(RolloutId id) {
+        return state.get(Table.ROLLOUTS, id.value()).filter(rollout -> rollout.state() == Rollout.State.PAUSED)
+                .isPresent();
+    }
+
+    /** Regions that wait in vain leave a paused rollout only when it is resumed, by whomever. Empty if none would. */
+    String resumption(RolloutId id) {
+        var unlimited = new Actor(reader.id(), reader.kind(), reader.region(), reader.roles(), reader.method(),
+                reader.onBehalfOf());
+        Optional<Long> revision = state.get(Table.ROLLOUTS, id.value()).map(Rollout::revision);
+        if (!isPaused(id) || !(new Preview(state, unlimited).outcome(new Command.ResumeRollout(id, REASON),
+                revision) instanceof Outcome.Accepted resumed)) {
+            return "";
+        }
+        String regions = events(resumed, Event.RegionRolledBack.class).map(left -> left.region().value()).distinct()
+                .collect(Collectors.joining(", "));
+        return regions.isEmpty()
+                ? ""
+                : " When the rollout is resumed, " + regions + " will leave it"
+                        + (endedRollouts(resumed, "").isEmpty() ? "." : ", and it will end.");
     }
 
     private String broken(ModelName model, Outcome.Accepted accepted) {

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<RegionButton> exits, Reach reach,
         Journey journey, boolean approvable,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onReject,
-        String onStart,
+        String onStart, String onResume,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Difference.Replaced> replaced, List<Shares> shares,
         List<StoryLine> story) {
@@ -167,13 +167,16 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
             return onStart.strip();
         }
         String regions = waivable.stream().map(Region::value).collect(Collectors.joining(", "));
-        if (waivable.isEmpty() || !action.path().endsWith("/resume")) {
+        if (!action.path().endsWith("/resume")) {
             return "";
         }
-        return action.body().equals(WITHOUT_EVIDENCE)
+        if (waivable.isEmpty()) {
+            return onResume.strip();
+        }
+        return (action.body().equals(WITHOUT_EVIDENCE)
                 ? "All users in " + regions + " may get " + journey.rollout().version()
                         + " without a result of the analysis. Proven harm rolls it back only until the last step or a monitoring ends, which may be at once."
-                : "The analysis in " + regions + " goes on measuring.";
+                : "The analysis in " + regions + " goes on measuring.") + onResume;
     }
 
     /** The revision on the page, for what a person decides by what it shows; empty for a stop, and for an approval, which counts beside those of others. */
@@ -217,7 +220,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
                 preview.abort(rollout), preview.reject(rollout), preview.nextRollout(rollout.model(), rollout.scope()),
-                List.of(),
+                preview.resumption(rollout.id()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());
     }
@@ -233,7 +236,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
         return new RolloutPage(layout, recall, exits, reach, journey, approvable, approvers, promotion, waivable,
                 onAbort,
                 onReject,
-                onStart, live,
+                onStart, onResume, live,
                 votes, difference, replaced, traffic, happened);
     }
 }
