@@ -205,9 +205,16 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
 
     /** What a person is told who is about to roll the version out. */
     public String trial(VersionEntry version) {
-        return (regions.unserved().equals(regions.offered())
-                ? ""
-                : "Regions try " + version.version().version() + " as their policies say. ")
+        VersionId name = version.version().version();
+        List<String> have = serving.stream().map(Place::target)
+                .filter(target -> target.stable().equals(Optional.of(name)))
+                .map(target -> target.region().value()).filter(regions.offered()::contains).toList();
+        return open.stream().filter(rollout -> rollout.state().active())
+                .map(rollout -> "The rollout of " + rollout.version() + " has to end first. ").findFirst()
+                .orElse(regions.unserved().size() + have.size() == regions.offered().size()
+                        ? ""
+                        : "Regions try " + name + " as their policies say. ")
+                + (have.isEmpty() ? "" : name + " is already the stable version in " + String.join(", ", have) + ". ")
                 + (regions.unserved().isEmpty()
                         ? ""
                         : "A region that does not serve this model gives "

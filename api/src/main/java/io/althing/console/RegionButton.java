@@ -2,12 +2,12 @@ package io.althing.console;
 
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -40,12 +40,15 @@ public record RegionButton(String name, String verb, String body, String words) 
 
     /** A button for each of the reader's regions that is still in a rollout under way; none if the page's other buttons act in only one. */
     static List<RegionButton> exits(Preview preview, Rollout rollout, Recall recall) {
-        List<Region> regions = preview.state().all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK).map(RegionRollout::region).toList();
-        if (!recall.allowed() || recall.regions().size() == 1 || rollout.state().ended() || regions.size() < 2) {
+        List<RegionRollout> parts = preview.state().all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK).toList();
+        if (!recall.allowed() || recall.regions().size() == 1 || rollout.state().ended() || parts.size() < 2) {
             return List.of();
         }
-        return regions.stream().filter(region -> recall.regions().isEmpty() || recall.regions().contains(region))
+        // a region that had the version before would lose more than this rollout
+        return parts.stream().filter(part -> !part.previous().equals(Optional.of(rollout.version())))
+                .map(RegionRollout::region)
+                .filter(region -> recall.regions().isEmpty() || recall.regions().contains(region))
                 .map(region -> {
                     Recall there = recall.only(preview, rollout.model(), region).with(preview, rollout.model(),
                             rollout.version());

@@ -173,7 +173,8 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         String at = " at " + Words.time(entry.time()) + " UTC";
         List<Event.TargetChanged> targets = entry.events(Event.TargetChanged.class).toList();
         Stream<String> rolled = entry.events(Event.ModelRolledBack.class)
-                .map(e -> entry.who() + " rolled " + e.version() + " back" + at + in(Words.affected(e, entry.events()))
+                .map(e -> entry.who() + " rolled " + e.version() + " back" + at
+                        + Words.reach(Words.affected(e, entry.events()))
                         + e.kept().or(() -> kept(entry, e, served)).map(kept -> ", but it was still served" + in(kept))
                                 .orElse("")
                         + because(e.reason()));

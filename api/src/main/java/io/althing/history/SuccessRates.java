@@ -63,10 +63,12 @@ final class SuccessRates {
         static Optional<Ended> of(RegistryState state, RolloutId id, Map<RolloutId, Set<Region>> harm) {
             Set<Region> harmed = harm.getOrDefault(id, Set.of());
             List<RegionRollout> parts = state.all(Table.REGION_ROLLOUTS, id + "/");
-            Map<Region, Boolean> promoted = parts.stream().filter(part -> part.step() >= 0)
+            Optional<Rollout> found = state.get(Table.ROLLOUTS, id.value());
+            Map<Region, Boolean> promoted = parts.stream()
+                    .filter(part -> part.step() >= 0 && found.filter(part::keptDespiteAbort).isEmpty())
                     .collect(Collectors.toMap(RegionRollout::region,
                             part -> part.full() && !harmed.contains(part.region())));
-            return state.get(Table.ROLLOUTS, id.value()).filter(rollout -> rollout.ended(parts) && !promoted.isEmpty())
+            return found.filter(rollout -> rollout.ended(parts) && !promoted.isEmpty())
                     .map(rollout -> new Ended(rollout.model(), rollout.version(),
                             rollout.state() == Rollout.State.SUCCEEDED, promoted));
         }

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Things of the registry as people read them. */
 public final class Words {
@@ -41,6 +42,9 @@ public final class Words {
 
     /** Where a region stands. Nothing is rolled back where the rollout had not begun, unless the region had the version before. */
     public static String phase(Rollout rollout, RegionRollout part) {
+        if (part.step() >= 0 && part.keptDespiteAbort(rollout)) {
+            return "had it before";
+        }
         boolean spared = rollout.state() == Rollout.State.ABORTED || (part.phase() == RegionRollout.Phase.ROLLED_BACK
                 && !part.previous().equals(Optional.of(rollout.version())));
         if (part.step() >= 0 || !spared) {
@@ -142,7 +146,7 @@ public final class Words {
         });
     }
 
-    /** A rollback without the regions that only leave its rollout, since their users never got the version. */
+    /** A rollback without the regions whose users did not have the version. */
     public static Event withoutSpared(Event event, List<Event> entry) {
         return event instanceof Event.ModelRolledBack back
                 ? new Event.ModelRolledBack(back.model(), back.version(), affected(back, entry), back.reason(),
@@ -150,14 +154,24 @@ public final class Words {
                 : event;
     }
 
+    /** A quarantine names every region that could have returned to the version. */
     public static List<Region> affected(Event.ModelRolledBack back, List<Event> entry) {
-        return back.regions().stream().filter(region -> entry.stream()
-                .anyMatch(event -> event instanceof Event.TargetChanged e && e.region().equals(region)
-                        && e.model().equals(back.model()))
-                || entry.stream()
-                        .noneMatch(event -> event instanceof Event.RegionRolledBack e && e.region().equals(region)
-                                && !e.watching()))
-                .toList();
+        boolean quarantine = entry.stream().anyMatch(event -> event instanceof Event.VersionQuarantined e
+                && e.model().equals(back.model()) && e.version().equals(back.version()));
+        return back.regions().stream().filter(region -> {
+            List<Event.RegionRolledBack> left = entry.stream()
+                    .flatMap(event -> event instanceof Event.RegionRolledBack e
+                            && e.region().equals(region) ? Stream.of(e) : Stream.empty())
+                    .toList();
+            return entry.stream().anyMatch(event -> event instanceof Event.TargetChanged e && e.region().equals(region)
+                    && e.model().equals(back.model())) || left.stream().anyMatch(Event.RegionRolledBack::watching)
+                    || (left.isEmpty() && !quarantine);
+        }).toList();
+    }
+
+    /** Where a rollback took effect. */
+    public static String reach(List<Region> affected) {
+        return affected.isEmpty() ? " without a change of traffic" : in(affected);
     }
 
     private static String in(Optional<GitCommit> commit) {
@@ -272,7 +286,7 @@ public final class Words {
                     + (e.reason().startsWith(Segment.SAME_FILES) || e.reason().equals(Segment.WITH_MAIN)
                             ? ""
                             : " by a person")
-                    + in(e.regions()) + e.kept().map(kept -> ", but still served" + in(kept)).orElse("")
+                    + reach(e.regions()) + e.kept().map(kept -> ", but still served" + in(kept)).orElse("")
                     + because(e.reason()));
             case Event.ServingStopped e ->
                 Optional.of(e.model() + " is no longer served" + in(e.regions()) + because(e.reason()));

@@ -24,6 +24,13 @@ class HistoryLinesTest {
     }
 
     @Test
+    void the_quarantine_of_a_version_without_users_is_no_rollback_in_any_region() {
+        assertThat(Words.ofEntry(List.of(new Event.VersionQuarantined(Town.DIGITS, Town.V1, "rolled back: leaks"),
+                new Event.ModelRolledBack(Town.DIGITS, Town.V1, List.of(Town.AP, Town.EU), "leaks"))))
+                .last().asString().contains("without a change of traffic").doesNotContain("ap-south");
+    }
+
+    @Test
     void a_rollback_names_only_the_regions_whose_users_got_the_version() {
         var id = new RolloutId("0".repeat(26));
 

@@ -4,6 +4,7 @@ import static io.althing.registry.Town.DIGITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.history.Difference;
+import io.althing.catalog.VersionEntries;
 import io.althing.page.Page;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
@@ -202,6 +203,43 @@ class PreviewTest {
         assertThat(exits.get(1).words()).contains("eu-west leaves the rollout.", "no region changes what it serves")
                 .doesNotContain("the rollout too");
         assertThat(exits.get(1).body()).isEqualTo("{\"version\":\"v2\",\"regions\":[\"eu-west\"]}");
+    }
+
+    @Test
+    void taking_a_region_out_of_a_paused_rollout_names_those_that_leave_at_its_resumption() {
+        Town waves = Town.serving(policy -> policy.region().equals(Town.EU)
+                ? policy.with(new RegionPolicy.Gates(1, 60_000, List.of(Town.AP)))
+                : policy, global -> global);
+        RolloutId id = waves.rollout(Town.V2);
+        waves.advance(id, Town.AP);
+        waves.does(Town.OPERATOR, new Command.PauseRollout(id, "a look"));
+        assertThat(RolloutPage.of(waves.state(), id, FRAME).orElseThrow().exits().getFirst().words())
+                .contains("When the rollout is resumed, eu-west will leave it.");
+
+        waves.does(Town.OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(Town.V2), Optional.empty(),
+                List.of(Town.AP), "not here"));
+        RolloutPage page = RolloutPage.of(waves.state(), id, FRAME).orElseThrow();
+        assertThat(page.effect(page.actions().getFirst())).contains("eu-west will leave it");
+    }
+
+    @Test
+    void a_region_that_had_the_version_is_not_rolled_back_by_the_abort_of_a_wider_rollout() {
+        Town plain = Town.serving();
+        plain.live(Town.V2);
+        plain.does(Town.OPERATOR,
+                new Command.RollbackModel(DIGITS, Optional.of(Town.V2), Optional.empty(), List.of(Town.EU), "not yet"));
+        ModelPage model = ModelPage.of(plain.state(), DIGITS, FRAME).orElseThrow();
+        assertThat(model.trial(new VersionEntries(plain.state()).of(plain.stored(Town.V2))))
+                .contains("v2 is already the stable version in ap-south, us-east");
+
+        RolloutId id = plain.rollout(Town.V2);
+        plain.advance(id, Town.AP);
+        assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().exits()).extracting(RegionButton::name)
+                .containsExactly("Take eu-west out");
+
+        plain.does(Town.OPERATOR, new Command.AbortRollout(id, "a slip"));
+        assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().journey().parts().getFirst().phase())
+                .isEqualTo("had it before");
     }
 
     @Test

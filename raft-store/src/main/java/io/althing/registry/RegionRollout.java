@@ -68,6 +68,12 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
         return previous.filter(p -> !p.equals(version)).isEmpty();
     }
 
+    /** Whether the rollout's abort found the version here from an earlier rollout, and so changed nothing. */
+    public boolean keptDespiteAbort(Rollout of) {
+        return of.state() == Rollout.State.ABORTED && revision == of.revision()
+                && previous.equals(Optional.of(of.version()));
+    }
+
     /** Whether the region still has steps to take. */
     public boolean open() {
         return phase == Phase.WAITING || phase == Phase.CANARY;

@@ -174,7 +174,9 @@ final class Rollbacks {
                 && WayBack.keeps(after.state(), rollout.model(), region, rollout.version())).toList();
         List<Region> regions = serving.stream().filter(region -> !kept.contains(region)).toList();
         List<Region> outside = kept.stream()
-                .filter(region -> after.follows(FeatureLevel.GATES) && !rollout.scope().contains(region)).toList();
+                .filter(region -> (after.follows(FeatureLevel.GATES) && !rollout.scope().contains(region))
+                        || (after.follows(FeatureLevel.KEPT_TARGETS) && hasFromEarlier(after.state(), rollout, region)))
+                .toList();
         List<Region> inside = kept.stream().filter(region -> !outside.contains(region)).toList();
         return (inside.isEmpty() ? "" : "; " + keeping(rollout, inside))
                 + brought(rollout, outside,
