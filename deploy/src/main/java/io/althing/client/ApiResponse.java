@@ -88,8 +88,14 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         return toChange && lostNode ? problem.withUnknownOutcome() : problem;
     }
 
-    /** Whether this refusal counts rather than a later one: a change that may have been made goes first, then a key that is worth waiting for. */
+    /**
+     * Whether this refusal counts rather than a later one: a change that may have been made goes first, then a key that is worth waiting for. For a
+     * read, a node's own word goes before a proxy's.
+     */
     boolean outweighs(ApiResponse later) {
+        if (!toChange && errorOfProxy() != later.errorOfProxy()) {
+            return later.errorOfProxy();
+        }
         return problem().keyAwaited()
                 ? !(toChange && later.problem().outcomeUnknown())
                 : problem().outcomeUnknown() && (toChange || !later.problem().keyAwaited());

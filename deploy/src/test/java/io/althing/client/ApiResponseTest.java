@@ -23,4 +23,14 @@ class ApiResponseTest {
                 cut -> assertThat(Unreached.neverSent(cut)).isFalse());
         assertThat(withoutLength("{\"name\":\"m\"}").whole().ok()).isTrue();
     }
+
+    @Test
+    void a_read_reports_the_lost_quorum_of_a_node_rather_than_the_proxy_of_a_dead_one() {
+        var node = new ApiResponse("eu", 503,
+                HttpHeaders.of(Map.of("Althing-Region", List.of("eu")), (name, value) -> true), new byte[0], false);
+        var proxy = new ApiResponse("us", 502, HttpHeaders.of(Map.of(), (name, value) -> true), new byte[0], false);
+
+        assertThat(node.outweighs(proxy)).isTrue();
+        assertThat(proxy.outweighs(node)).isFalse();
+    }
 }
