@@ -152,7 +152,8 @@ class Client:
                 raise TimedOut(
                     f"{name} is registered, but not ready after {timeout:g} s: verified in {version.verified_in}{trouble}."
                     " The regions go on fetching its files; see `althing status`."
-                    " If the region that has a file is lost: althing artifact put FILE"
+                    " If the region that has a file is lost: althing artifact put FILE."
+                    " If a policy's retention keeps only newer versions, no region fetches this one until it has an alias"
                 )
             time.sleep(_POLL_SECONDS)
             try:
@@ -161,7 +162,7 @@ class Client:
                 trouble = ", when a region last answered"
             except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
-            if not version.verified_in and time.monotonic() - start >= doubt_after:
+            if not version.verified_in and not trouble and time.monotonic() - start >= doubt_after:
                 # behind a load balancer, the node that took the files may be gone although its address answers
                 holders, supplied = dict.fromkeys(holders, "another node"), set()
                 doubt_after = 3 * (time.monotonic() - start)
