@@ -88,7 +88,7 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
 
     /** For models with these words, also in a title, which is in another row. */
     public static Hint hint(String text) {
-        Hint words = Hint.words(text);
+        Hint words = Hint.words(SearchText.folded(text));
         return (key, json) -> ModelName.mayHaveTitle(key) || words.mayMatch(key, json);
     }
 
@@ -107,6 +107,6 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
     }
 
     static boolean contains(String text, String part) {
-        return Hint.folded(text).contains(Hint.folded(part));
+        return SearchText.folded(text).contains(SearchText.folded(part));
     }
 }

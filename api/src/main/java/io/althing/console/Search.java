@@ -2,8 +2,8 @@ package io.althing.console;
 
 import io.althing.catalog.Order;
 import io.althing.catalog.Period;
+import io.althing.catalog.SearchText;
 import io.althing.http.Problems;
-import io.althing.registry.Hint;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -131,7 +131,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
         if (!wanted.containsKey(field)) {
             return true;
         }
-        String all = Hint.folded(String.join("\n", texts));
+        String all = SearchText.folded(String.join("\n", texts));
         for (String word : words(field)) {
             if (!all.contains(word)) {
                 return false;
@@ -141,7 +141,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
     }
 
     String[] words(String field) {
-        return BLANK.split(Hint.folded(text(field)), -1);
+        return BLANK.split(SearchText.folded(text(field)), -1);
     }
 
     /** The address of the same search from another beginning. */

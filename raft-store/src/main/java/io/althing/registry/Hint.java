@@ -1,6 +1,5 @@
 package io.althing.registry;
 
-import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 
@@ -9,10 +8,9 @@ public interface Hint {
     /** @param json the row as it is stored */
     boolean mayMatch(String key, String json);
 
-    /** A text as searches compare it: in lower case, with one form of accents, the Turkish i, the Greek sigma and the German sharp s. */
+    /** A text as searches compare it: in lower case, with one form of the Turkish i, the Greek sigma and the German sharp s. */
     static String folded(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFC).replace('İ', 'i').toLowerCase(Locale.ROOT)
-                .replace('ı', 'i').replace('ς', 'σ').replace("ß", "ss");
+        return text.replace('İ', 'i').toLowerCase(Locale.ROOT).replace('ı', 'i').replace('ς', 'σ').replace("ß", "ss");
     }
 
     /** For rows in whose texts each word of this text occurs, in any case. Only ASCII letters and digits count, which JSON writes as they are. */
