@@ -18,12 +18,14 @@ import io.althing.store.RegistryStore;
 import io.althing.store.StoreStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +33,8 @@ import org.slf4j.LoggerFactory;
 /** Gets one version's artifacts onto this node and tells the registry. */
 public final class Confirmation {
     private static final Logger LOG = LoggerFactory.getLogger(Confirmation.class);
+    /** So long `register` waits by default, also for a version that newer ones have pushed out of the retention. */
+    private static final Duration AWAITED = Duration.ofHours(1);
 
     private final RegistryStore registry;
     private final ArtifactStore store;
@@ -65,7 +69,7 @@ public final class Confirmation {
         return versions.filter(version -> !version.artifacts().isEmpty())
                 .filter(version -> !version.verifiedIn().contains(reporter.region())
                         || !KeptVersions.isWhole(version, this::holds))
-                .filter(kept(state)::keeps)
+                .filter(wanted(state))
                 .map(version -> new ArtifactReplicator.Key(version.model(), version.version()));
     }
 
@@ -73,8 +77,10 @@ public final class Confirmation {
         return store.size(digest).isPresent();
     }
 
-    private KeptVersions kept(RegistryState state) {
-        return new KeptVersions(state, reporter.region(), InstantSource.system().instant());
+    private Predicate<ModelVersion> wanted(RegistryState state) {
+        Instant now = InstantSource.system().instant();
+        var kept = new KeptVersions(state, reporter.region(), now);
+        return version -> (!version.ready() && version.createdAt().isAfter(now.minus(AWAITED))) || kept.keeps(version);
     }
 
     /** One try; true if there is nothing left to do. Blocks. */
@@ -129,7 +135,7 @@ public final class Confirmation {
     }
 
     private boolean isForgotten(ModelVersion version) {
-        return registry.read(new Consistency.Local(), state -> !kept(state).keeps(version)).join().value();
+        return registry.read(new Consistency.Local(), state -> !wanted(state).test(version)).join().value();
     }
 
     private boolean confirm(ModelVersion version, Duration timeout) {

@@ -135,6 +135,20 @@ class ArtifactCopiesTest extends ArtifactSetUp {
                 quick.timeout()));
     }
 
+    @Test
+    void a_new_version_becomes_ready_although_retention_keeps_only_a_newer_one() throws Exception {
+        put(PATH, BYTES);
+        keepOne(Town.US);
+        register("first");
+        register("second");
+        region.propose(Town.node(Town.EU), new Command.ConfirmArtifacts(Town.DIGITS, new VersionId("first"), Town.EU));
+        try (TestRegion other = TestRegion.start(data.resolve("other"))) {
+            replicate(other, Town.US, List.of(region.base()));
+            await("first", v -> v.ready());
+            awaitFile(other);
+        }
+    }
+
     private void fetchesAgain(ArtifactReplicator.Plan plan) throws Exception {
         put(PATH, BYTES);
         try (TestRegion other = TestRegion.start(data.resolve("other"))) {

@@ -38,8 +38,7 @@ final class ReadyVersion {
                 throw new UserError(ExitCode.REFUSED, name + " is registered, but not ready after "
                         + patience.toSeconds() + " s: " + holders + trouble
                         + ". The regions go on fetching its files; see `althing status` and `althing version show "
-                        + name + "`. If the region that has a file is lost: althing artifact put FILE"
-                        + ". If a policy's retention keeps only newer versions, no region fetches this one until it has an alias");
+                        + name + "`. If the region that has a file is lost: althing artifact put FILE");
             }
             if (!holders.equals(told)) {
                 progress.accept("waiting for a majority of the regions to fetch " + name + "; " + holders);
