@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 import time
 import uuid
@@ -36,6 +37,8 @@ class Api:
         self._patience = patience
         # The region that answered last; it is asked first.
         self.node: str | None = None
+        # When a node last said that it has no quorum, by time.monotonic().
+        self.no_quorum_at = -math.inf
         # The keys of changes that may have taken effect.
         self._unsettled: set[str] = set()
 
@@ -128,6 +131,8 @@ class Api:
                 if by_node and not passing and not (unknown and key and answer.status in (401, 403)):
                     self.node = place
                     raise refusal(answer.json)
+                if answer.json.get("type") == _PROBLEMS + "no-quorum":
+                    self.no_quorum_at = time.monotonic()
                 causes[place] = answer.json["detail"] if by_node else _of_proxy(answer.status)
                 unknown |= answer.status >= 500 and not (by_node and answer.status in _BUSY)
                 worth_repeating |= passing

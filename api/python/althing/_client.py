@@ -152,8 +152,7 @@ class Client:
                 raise TimedOut(
                     f"{name} is registered, but not ready after {timeout:g} s: verified in {version.verified_in}{trouble}."
                     " The regions go on fetching its files; see `althing status`."
-                    " If the region that has a file is lost: althing artifact put FILE."
-                    " If a policy's retention keeps only newer versions, no region fetches this one until it has an alias"
+                    " If the region that has a file is lost: althing artifact put FILE"
                 )
             time.sleep(_POLL_SECONDS)
             try:
@@ -217,7 +216,7 @@ class Client:
     ) -> Rollout:
         """Returns once every region of the rollout serves the version, and raises `RolloutFailed` if it ends otherwise.
 
-        It tells `progress` each change that it sees, and outlasts two minutes in which no region answers.
+        It tells `progress` each change that it sees. It outlasts a lost quorum, and two minutes in which no region answers.
         """
         start = answered = time.monotonic()
         told: list[str] = []
@@ -236,10 +235,10 @@ class Client:
                 if behind and answered >= confirm_by:
                     raise RolloutFailed(f"the rollout succeeded, but its version is not confirmed by {behind[0]}; see `althing region list`", rollout)
             except Unavailable:
-                if self._api.node is None or time.monotonic() - answered >= _OUTAGE_SECONDS:
+                if self._api.node is None or time.monotonic() - max(answered, self._api.no_quorum_at) >= _OUTAGE_SECONDS:
                     raise
                 confirm_by = math.inf
-                told = _tell(progress, ["no region answers now; still watching"], told)
+                told = _tell(progress, ["no region answers with a quorum now; still watching"], told)
             if timeout is not None and time.monotonic() - start >= timeout:
                 raise TimedOut(f"the rollout has not ended after {timeout:g} s and goes on; watch it again\n{rollout}")
             time.sleep(_POLL_SECONDS)

@@ -131,6 +131,21 @@ class Frozen(BaseHTTPRequestHandler):
     do_GET = do_POST
 
 
+class LosesQuorum(BaseHTTPRequestHandler):
+    """A node whose rollout mirrors requests, and is aborted after three reads without a quorum."""
+
+    asked = 0
+
+    def do_GET(self):
+        LosesQuorum.asked += 1
+        rollout = {"id": "R", "model": "pay", "version": "v2", "state": "running" if self.asked == 1 else "aborted", "why": ""}
+        part = {"region": "us-east", "phase": "canary", "weightBasisPoints": 500}
+        status, body = 200, {"rollout": rollout, "parts": [part], "waits": {}, "mirrors": ["us-east"]}
+        if 1 < self.asked < 5:
+            status, body = 503, {"type": "https://althing.io/problems/no-quorum", "status": 503, "detail": "no quorum"}
+        self.wfile.write(f"HTTP/1.0 {status} -\r\nAlthing-Region: us-east\r\n\r\n{json.dumps(body)}".encode())
+
+
 class ClientTest(unittest.TestCase):
     def setUp(self):
         self.client = althing.Client()
@@ -216,6 +231,13 @@ class ClientTest(unittest.TestCase):
     def test_a_start_names_the_freeze_that_holds_it(self):
         with self.assertWarnsRegex(UserWarning, "frozen for the sale"):
             self.client_of(self.proxy(Frozen)).start_rollout("pay", "v2", regions=["us-east"])
+
+    def test_a_watch_names_copies_and_outlasts_a_lost_quorum(self):
+        self.addCleanup(setattr, _client, "_OUTAGE_SECONDS", _client._OUTAGE_SECONDS)
+        _client._OUTAGE_SECONDS = 3 * _client._POLL_SECONDS
+        told = []
+        self.assertRaises(althing.RolloutFailed, self.client_of(self.proxy(LosesQuorum)).watch, "R", progress=told.append)
+        self.assertIn("  us-east: canary with copies of 5 %", told)
 
     def test_a_name_may_come_from_an_enum(self):
         names = Enum("Names", {"MODEL": self.model, "VERSION": "e1"}, type=str)
