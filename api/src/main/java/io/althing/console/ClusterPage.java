@@ -112,8 +112,8 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
     /** @param known where members have answered; the address of a removed node may be its successor's */
     private static Node node(Genesis.Member member, String part, NodeWatch.Round round, List<URI> known) {
         Optional<NodeWatch.Heard> heard = Optional.ofNullable(round.heard().get(member.node().value()));
-        if (heard.isPresent() && round.at().equals(Optional.of(heard.get().at()))) {
-            return answering(member, part, heard.get().report(), round);
+        if (heard.isPresent() && (heard.get().address().isEmpty() || round.at().equals(Optional.of(heard.get().at())))) {
+            return answering(member, part, heard.get(), round);
         }
         String faults = round.faults().entrySet().stream()
                 .filter(fault -> heard.flatMap(NodeWatch.Heard::address).equals(Optional.of(fault.getKey()))
@@ -130,13 +130,14 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 heard.flatMap(last -> certificate(last.report(), round)).filter(Certificate::expired));
     }
 
-    private static Node answering(Genesis.Member member, String part, NodeWatch.Report report, NodeWatch.Round round) {
+    private static Node answering(Genesis.Member member, String part, NodeWatch.Heard heard, NodeWatch.Round round) {
+        NodeWatch.Report report = heard.report();
         long behind = round.heard().values().stream().mapToLong(other -> other.report().appliedIndex()).max().orElse(0)
                 - report.appliedIndex();
         boolean partitioned = report.leaderSilenceMillis() > USUAL_SILENCE_MILLIS;
         String state = report.fenced() ? "stopped itself" : partitioned ? "no quorum" : "up";
         return new Node(member, part, state.equals("up") ? "good" : "bad", state,
-                round.at().filter(at -> partitioned && !report.fenced())
+                Optional.of(heard.at()).filter(at -> partitioned && !report.fenced())
                         .map(at -> at.minusMillis(report.leaderSilenceMillis())),
                 report.fenced()
                         ? "its log says why"

@@ -14,6 +14,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,7 +76,7 @@ final class NodeWatch implements AutoCloseable {
         }
     }
 
-    /** A node's last answer, and where it gave that. */
+    /** A node's last answer, and where it gave that; this node has no address. */
     record Heard(Report report, Instant at, Optional<URI> address) {}
 
     /**
@@ -114,7 +115,17 @@ final class NodeWatch implements AutoCloseable {
         if (Duration.between(known.at().get(), clock.instant()).abs().compareTo(SEEN) > 0) {
             var unused = ask();
         }
-        return known;
+        return withOwnQuorum(known);
+    }
+
+    /** The index stays that of the round, since the lag compares it with the others'. */
+    private Round withOwnQuorum(Round round) {
+        Report now = own.get();
+        Map<String, Heard> heard = new HashMap<>(round.heard());
+        heard.computeIfPresent(now.node(), (node, then) -> new Heard(
+                new Report(node, then.report().appliedIndex(), now.leaderSilenceMillis(), now.fenced(), now.disk(),
+                        now.diskFree(), now.diskSize(), now.certificateEnds()), clock.instant(), Optional.empty()));
+        return new Round(round.at(), heard, round.faults(), started);
     }
 
     /** The round that is under way, or a new one. It never fails. */

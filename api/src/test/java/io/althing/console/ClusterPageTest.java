@@ -123,4 +123,18 @@ class ClusterPageTest extends OverviewSetUp {
                     "not heard", "<h3>eu-west", ">up<", "last report", "<h3>us-east", "not heard");
         }
     }
+
+    @Test
+    void the_first_view_at_a_node_that_has_lost_its_quorum_says_since_when(@TempDir Path data) {
+        String self = town.state().all(Table.MEMBERS, "").getFirst().node().value();
+        try (TestRegion region = TestRegion.start(data); var agents = new AgentPages(Peers.none(), now::get);
+                NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1, Duration.between(NOON, now.get()).toMillis(), false, "", 0, 0, 0))) {
+            watch.ask().join();
+            now.set(NOON.plusSeconds(8));
+
+            ClusterPage.Node own = page(region.store().status(), watch.seen()).nodes().getFirst();
+            assertThat(own.state()).isEqualTo("no quorum");
+            assertThat(own.since()).contains(NOON);
+        }
+    }
 }
