@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /**
  * All rollouts, newest first. The state has them by id, which says nothing of their time, so the audit log gives the order.
  *
- * @param regions the choices of the filter
+ * @param regions the choices of the filter: the present regions, and removed ones that a listed rollout had
  * @param next the address of the next page; a page looks at a bounded number of rollouts, so it may be short and still have one
  * @param fault what is wrong with the search; empty if nothing is
  * @param unread why older rollouts cannot be listed; empty if they can
@@ -141,7 +141,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
     }
 
     private RolloutList with(List<Line> found, Optional<Long> start, String why) {
-        return new RolloutList(layout, search, regions, found, start.map(search::next), "", why);
+        Stream<String> listed = found.stream().flatMap(line -> line.rollout().scope().stream()).map(Region::value);
+        return new RolloutList(layout, search, Stream.concat(regions.stream(), listed).distinct().sorted().toList(), found, start.map(search::next), "", why);
     }
 
     private List<Line> wanted(RegistryState state, EntryRecord entry) {

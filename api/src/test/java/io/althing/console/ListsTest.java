@@ -316,4 +316,13 @@ class ListsTest {
         region.as(Town.OPERATOR).post("/v1/models/next/rename", "{\"to\": \"churn\"}");
         assertThat(page("/console/models/churn")).contains("had this name before", "/console/models/old\"");
     }
+
+    @Test
+    void the_filter_offers_a_removed_region_that_a_listed_rollout_had() {
+        aborted(2);
+        region.remove(Town.EU);
+
+        assertThat(page("/console/models")).doesNotContain(">eu-west</option>");
+        assertThat(page("/console/rollouts")).contains(">eu-west</option>");
+    }
 }
