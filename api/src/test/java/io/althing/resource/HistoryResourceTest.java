@@ -7,7 +7,6 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.JournalRef;
 import io.althing.registry.MetricRule;
-import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
@@ -314,6 +313,7 @@ class HistoryResourceTest {
         assertThat(back.json().getString("version")).isEqualTo("v2");
         assertThat(back.json().getJsonArray("regions")).containsExactly("ap-south", "eu-west", "us-east");
         assertThat(back.json().getJsonArray("remaining")).isEmpty();
+        assertThat(back.json().getJsonArray("unchanged")).isEmpty();
     }
 
     @Test
@@ -368,11 +368,7 @@ class HistoryResourceTest {
     void a_region_that_was_lost_serves_nothing_once_it_is_removed() {
         String rollout = rollout("v2", "better");
         advance(rollout, Town.AP);
-        Stream.of(Town.OPERATOR, Town.ADMIN)
-                .forEach(who -> region.propose(who, new Command.DeclareRegionAbsent(Town.AP, "fire")));
-        region.propose(Town.ADMIN, new Command.RecordMembership(new NodeId("node-ap-south"), Town.AP, "127.0.0.1:10",
-                Command.MembershipChange.REMOVED, ""));
-        region.propose(Town.ADMIN, new Command.RemoveRegion(Town.AP, "gone"));
+        region.remove(Town.AP);
         assertThat(told(items(HISTORY + "?at=" + Instant.now()), "region")).containsExactly("eu-west", "us-east");
         assertThat(postmortem(rollout).getJsonObject("exposure").containsKey("to")).isTrue();
     }

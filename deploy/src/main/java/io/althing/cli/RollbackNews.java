@@ -45,7 +45,11 @@ final class RollbackNews {
     /** @param back the answer to the command */
     void print(JsonNode back, PrintWriter out) {
         String what = (model + " " + back.path("version").asText()).strip();
-        out.println(what + " rolled back in " + Views.join(back.path("regions")) + "; audit entry "
+        JsonNode unchanged = back.path("unchanged");
+        List<String> changed = back.path("regions").valueStream()
+                .filter(region -> unchanged.valueStream().noneMatch(region::equals)).map(JsonNode::asText).toList();
+        out.println(what + " rolled back" + (changed.isEmpty() ? "" : " in " + String.join(", ", changed))
+                + (unchanged.isEmpty() ? "" : ", without a change of traffic in " + Views.join(unchanged)) + "; audit entry "
                 + Views.text(back, "auditIndex"));
         back.path("segments").forEach(segment -> out.println("the segment " + segment.asText()
                 + " had the same files and is rolled back too: althing model show " + segment.asText()));

@@ -37,4 +37,13 @@ class RollbackOutputTest extends AlthingSetUp {
         assertThat(run("rollback", "digits", "--reason", "wrong", "-o", "json")).isEqualTo(ExitCode.OK);
         assertThat(err.toString()).contains("users may still get digits v2");
     }
+
+    @Test
+    void a_region_whose_traffic_did_not_change_is_not_called_rolled_back() {
+        us.answer("POST /v1/models/digits/rollback", 200,
+                "{\"version\":\"v2\",\"regions\":[\"eu-west\",\"us-east\"],\"unchanged\":[\"eu-west\"]}");
+        us.answer("GET /v1/models/digits/serving", 200, "{\"items\":[]}");
+        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
+        assertThat(out.toString()).contains("digits v2 rolled back in us-east, without a change of traffic in eu-west;");
+    }
 }
