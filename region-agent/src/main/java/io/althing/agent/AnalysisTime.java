@@ -13,6 +13,9 @@ import java.util.Optional;
  * neither afterwards. Not thread-safe.
  */
 final class AnalysisTime {
+    /** For the rest of a longer gap between two passes the agent stood still, as on a suspended machine. */
+    private static final Duration LONGEST_PASS = Duration.ofSeconds(5);
+
     private final CanaryAnalysis analysis;
     private final Duration awaited;
     private Optional<AgentTime> seenAt = Optional.empty();
@@ -21,7 +24,7 @@ final class AnalysisTime {
     private Duration beforeStep = Duration.ZERO;
     private Duration watchedEarlier = Duration.ZERO;
     private long since;
-    /** The last check of the step that had all numbers; its beginning if there was none. */
+    /** The last check of the step that had all numbers; its beginning if there was none. A standstill moves it, to count only once. */
     private long completeAt;
     private boolean lacking;
     private boolean counting;
@@ -45,6 +48,18 @@ final class AnalysisTime {
 
     /** Time passed. It does not count as the analysis' own while the rollout was held up or the agent away, nor does a clock that somebody set. */
     void passes(AgentTime now, boolean held) {
+        seenAt.ifPresent(before -> {
+            Duration still = now.since(before.nanos()).minus(LONGEST_PASS);
+            if (still.isPositive()) {
+                advance(new AgentTime(before.nanos() + still.toNanos(), before.wall().plus(still)), true);
+                missed = missed.plus(still);
+                completeAt += still.toNanos();
+            }
+        });
+        advance(now, held);
+    }
+
+    private void advance(AgentTime now, boolean held) {
         storedAt.ifPresent(before -> analysis.clockSet(Duration.between(before, now.wall())));
         storedAt = Optional.empty();
         seenAt.ifPresent(before -> analysis.clockSet(Duration.between(before.wall(), now.wall())
@@ -54,7 +69,7 @@ final class AnalysisTime {
 
     /** @param earlier how long the step was watched before the agent started */
     void enter(AgentTime now, Duration earlier) {
-        passes(now, false);
+        advance(now, false);
         since = now.nanos();
         completeAt = since;
         counting = false;
@@ -69,7 +84,7 @@ final class AnalysisTime {
 
     /** A check is taken. The time that lacks its numbers is not watched until they come, and they come only if counting had begun. */
     void checked(AgentTime now, boolean complete, ArmWindows windows, Visits visits) {
-        passes(now, false);
+        advance(now, false);
         missed = complete && !counting ? unwatched() : missed;
         counting |= windows.canary().requests() > 0;
         lacking = !complete;

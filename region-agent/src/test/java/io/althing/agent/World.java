@@ -351,12 +351,17 @@ public final class World implements AutoCloseable {
     /** Lets time pass: the controller does what is due, then each agent has its turn. */
     public void passes(long millis) {
         for (long left = millis; left > 0; left -= STEP_MILLIS) {
-            nanos += Duration.ofMillis(STEP_MILLIS).toNanos();
-            wall = wall.plusMillis(STEP_MILLIS);
-            controller.passes(STEP_MILLIS);
+            standsStill(STEP_MILLIS);
             List.copyOf(stations.values()).forEach(station -> station.link.passes());
             List.copyOf(stations.values()).forEach(Station::tick);
         }
+    }
+
+    /** Time passes in which no agent runs. */
+    void standsStill(long millis) {
+        nanos += Duration.ofMillis(millis).toNanos();
+        wall = wall.plusMillis(millis);
+        controller.passes(millis);
     }
 
     /** Lets time pass until something holds, at most five simulated minutes. */
