@@ -94,7 +94,6 @@ final class RolloutWatch {
                     catchUp(client, events, state);
                 }
                 RolloutShares served = RolloutShares.read(client, now.json());
-                now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
                 List<String> begun = waits.begun(now.json());
                 if (lastSeen.isEmpty() || ended.isPresent()) {
                     now.json().path("parts").valueStream().filter(part -> part.path("step").asInt() < 0)
@@ -165,6 +164,7 @@ final class RolloutWatch {
     }
 
     private void showWhole(ApiResponse now, RolloutShares served) {
+        now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
         shown = true;
         shownState = Views.text(now.json().path("rollout"), "state");
         if (cluster.json()) {
