@@ -146,11 +146,20 @@ tests:
       - {series: 'althing_leader_silence_seconds{instance="a"}', values: '0 12 27 42'}
       - {series: 'up{instance="a", job="althing-node"}', values: '1 0x50'}
       - {series: 'althing_disk_low{instance="a"}', values: '1x50'}
+      - {series: 'althing_replicas_differ{instance="a"}', values: '1x50'}
+      - {series: 'althing_replicas_differ{instance="b"}', values: '0x50'}
       - {series: 'althing_clock_ahead_seconds{instance="a"}', values: '-7200x50'}
       - {series: 'althing_clock_ahead_seconds{instance="b"}', values: '0x50'}
       - {series: 'althing_certificate_expiry_timestamp_seconds{instance="a"}', values: '864000x50'}
       - {series: 'althing_checkpoint_quorum{instance="a"}', values: '0x50'}
     alert_rule_test:
+      - eval_time: 2m
+        alertname: AlthingReplicasDiffer
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: The data of a differs from another node's, and no majority says which is right
+              runbook: docs/MONITORING.md#althingreplicasdiffer
       - {eval_time: 15s, alertname: AlthingNoQuorum, exp_alerts: []}
       - eval_time: 30s
         alertname: AlthingNoQuorum

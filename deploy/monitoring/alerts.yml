@@ -114,6 +114,13 @@ groups:
         annotations:
           summary: "{{ $labels.name }} is absent or on hold, and gets no new versions"
           runbook: "docs/MONITORING.md#althingregiononhold"
+      - alert: AlthingReplicasDiffer
+        expr: althing_replicas_differ == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The data of {{ $labels.instance }} differs from another node's, and no majority says which is right"
+          runbook: "docs/MONITORING.md#althingreplicasdiffer"
       - alert: AlthingClockWrong
         expr: abs(althing_clock_ahead_seconds) > 0
         for: 5m

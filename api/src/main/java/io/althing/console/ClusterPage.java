@@ -112,7 +112,8 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
     /** @param known where members have answered; the address of a removed node may be its successor's */
     private static Node node(Genesis.Member member, String part, NodeWatch.Round round, List<URI> known) {
         Optional<NodeWatch.Heard> heard = Optional.ofNullable(round.heard().get(member.node().value()));
-        if (heard.isPresent() && (heard.get().address().isEmpty() || round.at().equals(Optional.of(heard.get().at())))) {
+        if (heard.isPresent()
+                && (heard.get().address().isEmpty() || round.at().equals(Optional.of(heard.get().at())))) {
             return answering(member, part, heard.get(), round);
         }
         String faults = round.faults().entrySet().stream()
@@ -135,13 +136,19 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
         long behind = round.heard().values().stream().mapToLong(other -> other.report().appliedIndex()).max().orElse(0)
                 - report.appliedIndex();
         boolean partitioned = report.leaderSilenceMillis() > USUAL_SILENCE_MILLIS;
-        String state = report.fenced() ? "stopped itself" : partitioned ? "no quorum" : "up";
+        String state = report.fenced()
+                ? "stopped itself"
+                : partitioned ? "no quorum" : report.differs() ? "data differs" : "up";
         return new Node(member, part, state.equals("up") ? "good" : "bad", state,
                 Optional.of(heard.at()).filter(at -> partitioned && !report.fenced())
                         .map(at -> at.minusMillis(report.leaderSilenceMillis())),
                 report.fenced()
                         ? "its log says why"
-                        : partitioned ? "or longer, if it started then; a disk that hangs looks the same" : "",
+                        : partitioned
+                                ? "or longer, if it started then; a disk that hangs looks the same"
+                                : report.differs()
+                                        ? "from that of another node, so nothing is promoted; its log says more"
+                                        : "",
                 behind == 0
                         ? (state.equals("up") ? "none" : "unknown")
                         : behind + (behind == 1 ? " log entry" : " log entries"),

@@ -56,15 +56,16 @@ final class NodeWatch implements AutoCloseable {
      * @param disk in words; empty if it does not say
      * @param diskFree in bytes, as is {@code diskSize}; both 0 if it does not say
      * @param certificateEnds in seconds of the epoch; 0 if it has none, or does not say
+     * @param differs whether its data differs from another node's, and no majority says which is right
      */
     public record Report(String node, long appliedIndex, long leaderSilenceMillis, boolean fenced, String disk,
-            long diskFree, long diskSize, long certificateEnds) {
+            long diskFree, long diskSize, long certificateEnds, boolean differs) {
         static Report of(StoreStatus status, MeterRegistry figures) {
             return new Report(status.node().value(), status.appliedIndex(), status.age().toMillis(),
                     status.fenced(),
                     figure(figures, "althing.disk.low").map(low -> low > 0 ? "nearly full" : "has room").orElse(""),
                     whole(figures, "althing.disk.free"), whole(figures, "althing.disk.size"),
-                    whole(figures, "althing.certificate.expiry"));
+                    whole(figures, "althing.certificate.expiry"), whole(figures, "althing.replicas.differ") > 0);
         }
 
         private static long whole(MeterRegistry figures, String name) {
@@ -124,7 +125,8 @@ final class NodeWatch implements AutoCloseable {
         Map<String, Heard> heard = new HashMap<>(round.heard());
         heard.computeIfPresent(now.node(), (node, then) -> new Heard(
                 new Report(node, then.report().appliedIndex(), now.leaderSilenceMillis(), now.fenced(), now.disk(),
-                        now.diskFree(), now.diskSize(), now.certificateEnds()), clock.instant(), Optional.empty()));
+                        now.diskFree(), now.diskSize(), now.certificateEnds(), now.differs()),
+                clock.instant(), Optional.empty()));
         return new Round(round.at(), heard, round.faults(), started);
     }
 
@@ -177,7 +179,8 @@ final class NodeWatch implements AutoCloseable {
         var said = new JsonObject(answer.body());
         return new Report(said.getString("node", ""), said.getLong("appliedIndex", 0L),
                 said.getLong("leaderSilenceMillis", 0L), said.getBoolean("fenced", false), said.getString("disk", ""),
-                said.getLong("diskFree", 0L), said.getLong("diskSize", 0L), said.getLong("certificateEnds", 0L));
+                said.getLong("diskFree", 0L), said.getLong("diskSize", 0L), said.getLong("certificateEnds", 0L),
+                said.getBoolean("differs", false));
     }
 
     private static String why(Throwable failure) {

@@ -52,7 +52,7 @@ class ClusterPageTest extends OverviewSetUp {
         }, Settings.on("127.0.0.1", 0).with(Anonymous.EVERYTHING));
         StoreStatus status = other.store().status();
         var self = new NodeWatch.Report(members.getFirst().value(), 47, 0, false, "nearly full", 300L << 20, 20L << 30,
-                NOON.plusSeconds(60).getEpochSecond());
+                NOON.plusSeconds(60).getEpochSecond(), false);
         try (var agents = new AgentPages(new Peers(List.of(other.base()), Optional.empty(), Optional.empty()),
                 now::get);
                 NodeWatch watch = agents.nodes(() -> self)) {
@@ -127,14 +127,27 @@ class ClusterPageTest extends OverviewSetUp {
     @Test
     void the_first_view_at_a_node_that_has_lost_its_quorum_says_since_when(@TempDir Path data) {
         String self = town.state().all(Table.MEMBERS, "").getFirst().node().value();
-        try (TestRegion region = TestRegion.start(data); var agents = new AgentPages(Peers.none(), now::get);
-                NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1, Duration.between(NOON, now.get()).toMillis(), false, "", 0, 0, 0))) {
+        try (TestRegion region = TestRegion.start(data);
+                var agents = new AgentPages(Peers.none(), now::get);
+                NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1,
+                        Duration.between(NOON, now.get()).toMillis(), false, "", 0, 0, 0, false))) {
             watch.ask().join();
             now.set(NOON.plusSeconds(8));
 
             ClusterPage.Node own = page(region.store().status(), watch.seen()).nodes().getFirst();
             assertThat(own.state()).isEqualTo("no quorum");
             assertThat(own.since()).contains(NOON);
+        }
+    }
+
+    @Test
+    void a_node_whose_data_differs_is_named_on_the_overview(@TempDir Path data) {
+        String self = town.state().all(Table.MEMBERS, "").getFirst().node().value();
+        try (TestRegion region = TestRegion.start(data);
+                var agents = new AgentPages(Peers.none(), now::get);
+                NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1, 0, false, "", 0, 0, 0, true))) {
+            assertThat(overview().with(page(region.store().status(), watch.ask().join())).lanes())
+                    .extracting(Overview.Lane::health).containsOnlyOnce("node " + self + ": data differs");
         }
     }
 }

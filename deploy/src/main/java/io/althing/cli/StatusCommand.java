@@ -27,8 +27,6 @@ import picocli.CommandLine.Mixin;
 
 @Command(name = "status", description = "Show every region's node, leader, lag and what it serves. Exit code 0 if every region answers and has a leader.")
 final class StatusCommand implements Callable<Integer> {
-    private static final Pattern CLOCK_AHEAD = Pattern.compile("^althing_clock_ahead_seconds\\S* (-?[0-9.E]+)$",
-            Pattern.MULTILINE);
     private static final int SERVER_ERRORS = 500;
     private static final Duration LATE = Duration.ofSeconds(2);
 
@@ -84,7 +82,10 @@ final class StatusCommand implements Callable<Integer> {
         ObjectNode node = JsonNodes.object().put("region", place.region()).put("api", place.api().toString())
                 .set("status", status);
         if (!status.has("error")) {
-            clockAhead(client.only(place.region())).ifPresent(millis -> node.put("clockAheadMillis", millis));
+            String metrics = metrics(client.only(place.region()));
+            figure(metrics, "althing_clock_ahead_seconds")
+                    .ifPresent(seconds -> node.put("clockAheadMillis", Math.round(1000 * seconds)));
+            figure(metrics, "althing_replicas_differ").ifPresent(flag -> node.put("differs", flag > 0));
         }
         return node;
     }
@@ -104,16 +105,19 @@ final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    /** In milliseconds, from the figure that the alert reads; empty if the node does not show its metrics to this caller. */
-    private static Optional<Long> clockAhead(ApiClient region) {
+    /** What the alerts read; it has no figures if the node does not show them to this caller. */
+    private static String metrics(ApiClient region) {
         try {
-            return CLOCK_AHEAD
-                    .matcher(new String(region.send(ApiRequest.get("/metrics")).body(), StandardCharsets.UTF_8))
-                    .results().findFirst()
-                    .map(found -> Math.round(1000 * Double.parseDouble(found.group(1))));
+            return new String(region.send(ApiRequest.get("/metrics")).body(), StandardCharsets.UTF_8);
         } catch (UserError e) {
-            return Optional.empty();
+            return "";
         }
+    }
+
+    private static Optional<Double> figure(String metrics, String name) {
+        return Pattern.compile("^" + name + "\\S* (-?[0-9.E]+)$", Pattern.MULTILINE).matcher(metrics).results()
+                .findFirst()
+                .map(found -> Double.parseDouble(found.group(1)));
     }
 
     private void print(ArrayNode nodes) {
@@ -130,6 +134,11 @@ final class StatusCommand implements Callable<Integer> {
         for (JsonNode node : nodes) {
             if (node.path("status").has("cause")) {
                 cluster.out().println(Views.text(node, "region") + ": " + Views.text(node.path("status"), "cause"));
+            }
+            if (node.path("differs").asBoolean()) {
+                cluster.out().println("The data of " + Views.text(node.path("status"), "node")
+                        + " differs from another node's, so regions may answer differently and nothing is promoted."
+                        + " See AlthingReplicasDiffer in docs/MONITORING.md.");
             }
             long ahead = node.path("clockAheadMillis").asLong();
             if (ahead != 0) {

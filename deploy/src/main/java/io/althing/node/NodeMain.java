@@ -224,6 +224,9 @@ public final class NodeMain implements AutoCloseable {
                 renewed -> checkpoints.renew(seams.signing(renewed.settings(config, peers, memory))), checks);
         CheckpointMeters.watch(meters, checkpoints);
         disk.show(meters);
+        Gauge.builder("althing.replicas.differ", () -> check.doubt().isPresent() ? 1 : 0)
+                .description("1 while this node's data differs from another's, and no majority says which is right")
+                .register(meters);
         Gauge.builder("althing.clock.ahead", raft.raft(), node -> node.clockAhead().toMillis() / 1000.0)
                 .baseUnit("seconds")
                 .description("How far this machine's clock is ahead of most nodes' (negative: behind); 0 up to 500 ms")
