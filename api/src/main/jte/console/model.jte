@@ -35,7 +35,10 @@
 @for(var segment : page.segments().own())<p><a href="/console/models/${segment.servedBy().value()}">${segment.servedBy().value()}</a>: users whose ${segment.attribute()} is ${String.join(" or ", segment.values())}</p>@endfor</section>
 @endif
 @if(!page.chart().wide().isEmpty())
-<section aria-labelledby="history"><h2 id="history">What served where</h2><figure class="for-desks">$unsafe{page.chart().wide()}</figure><figure class="for-phones">$unsafe{page.chart().narrow()}</figure></section>
+<section aria-labelledby="history"><h2 id="history">What served where</h2><figure class="for-desks">$unsafe{page.chart().wide()}</figure><figure class="for-phones">$unsafe{page.chart().narrow()}</figure>
+<details id="bands"><summary>The newest bands as a list</summary>
+<p class="note">A band has the version that most users got. A region's first band may have begun before the chart. For all times and shares: <code>althing model history ${page.entry().model().name().value()}</code></p>
+<ul>@for(var change : page.chart().changes())<li>@template.console.time(at = change.at()) ${change.region()}: ${change.version().map(Object::toString).orElse("no version")}</li>@endfor</ul></details></section>
 @endif
 @if(!page.rates().isEmpty())
 <section aria-labelledby="rates"><h2 id="rates">Success in the last 30 days</h2>

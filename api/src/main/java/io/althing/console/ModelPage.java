@@ -5,11 +5,8 @@ import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntry;
 import io.althing.history.Happened;
 import io.althing.history.SuccessRate;
-import io.althing.page.Svg;
-import io.althing.page.Words;
 import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Event;
 import io.althing.registry.Lineage;
 import io.althing.registry.Model;
 import io.althing.registry.ModelName;
@@ -21,14 +18,10 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.Regions;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -45,12 +38,9 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         ModelEntry entry, List<Rollout> open, List<Pointer> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,
-        List<Place> serving, Chart chart, List<SuccessRate> rates, String unread, Optional<StoryLine.Link> namesake) {
-    private static final int HALF = 5_000;
-    /** The width of a digit in the chart's labels, in pixels. */
-    private static final double LETTER = 8.5;
-    private static final List<String> COLORS = List.of("#0072b2", "#a85b00", "#00745a", "#a3457d", "#4a5fb0", "#b03a00",
-            "#5f6b76");
+        List<Place> serving, ServingChart chart, List<SuccessRate> rates, String unread,
+        Optional<StoryLine.Link> namesake) {
+    private static final int ALL_USERS = 10_000;
 
     public static final String PENDING = "Too few regions hold its files for a rollout or a return to it. Regions fetch a new version's files by themselves."
             + " If retention has deleted an old one's, give it an alias and run: althing artifact put FILE";
@@ -81,11 +71,6 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         }
     }
 
-    /** What served where, as SVG for wide windows and for phones; empty if nothing did. */
-    public record Chart(String wide, String narrow) {
-        static final Chart NONE = new Chart("", "");
-    }
-
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
         return of(state, name, layout, Recall.of(state, name, layout));
     }
@@ -102,7 +87,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
                                         Regions.lingering(state, target)))
                                 .toList(),
-                        Chart.NONE, List.of(), "", Optional.empty()));
+                        ServingChart.NONE, List.of(), "", Optional.empty()));
     }
 
     private static List<Rollout> open(RegistryState state, ModelName name) {
@@ -159,7 +144,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
             }
             var notes = new ArrayList<String>();
             target.canary().filter(c -> c.version().equals(version)).ifPresent(c -> notes.add(share));
-            target.canary().filter(c -> !c.version().equals(version) && c.live() == 2 * HALF)
+            target.canary().filter(c -> !c.version().equals(version) && c.live() == ALL_USERS)
                     .ifPresent(c -> notes.add("no users beside " + c.version()));
             if (target.fault().filter(fault -> fault.version().equals(version)).isPresent()) {
                 notes.add("cannot serve it");
@@ -243,9 +228,6 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         return words;
     }
 
-    /** A time in which most users of a region got one version, or a time in which the region served none. */
-    private record Span(Instant from, Optional<VersionId> version) {}
-
     ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
         return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, newest, olderOnes,
                 serving, chart, rates, unread, namesake);
@@ -268,69 +250,9 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
 
     /** With a band for each region, from what its agent reported until it was removed, oldest first. */
     ModelPage with(List<Happened.Dated> reports, Instant now) {
-        Map<String, List<Span>> regions = new TreeMap<>();
-        for (Happened.Dated dated : reports) {
-            if (dated.event() instanceof Event.ActualReported report
-                    && (prevailing(report.actual()).isPresent() || regions.containsKey(report.region().value()))) {
-                Optional<VersionId> version = prevailing(report.actual());
-                List<Span> spans = regions.computeIfAbsent(report.region().value(), region -> new ArrayList<>());
-                if (spans.isEmpty() || !spans.getLast().version().equals(version)) {
-                    spans.add(new Span(dated.at(), version));
-                }
-            } else if (dated.event() instanceof Event.RegionRemoved removed) {
-                Optional.ofNullable(regions.get(removed.region().value()))
-                        .ifPresent(spans -> spans.add(new Span(dated.at(), Optional.empty())));
-            }
-        }
         return new ModelPage(layout, recall, inOneRegion, this.regions, entry, open, aliases, segments, versions, more,
                 serving,
-                regions.isEmpty() ? Chart.NONE : new Chart(bands(regions, now, 590), bands(regions, now, 230)),
+                ServingChart.of(reports, now),
                 rates, unread, namesake);
-    }
-
-    /** A version that is monitored has nearly all users for days, and is a canary all that time. */
-    private static Optional<VersionId> prevailing(ServingTarget.Actual actual) {
-        return actual.canary().filter(canary -> actual.weightBasisPoints() > HALF).or(actual::stable);
-    }
-
-    /** @param axis the width of the time axis, in pixels */
-    private static String bands(Map<String, List<Span>> regions, Instant now, int axis) {
-        Instant from = regions.values().stream().map(spans -> spans.getFirst().from()).min(Comparator.naturalOrder())
-                .orElse(now);
-        double whole = Math.max(1, Duration.between(from, now).toMillis());
-        List<VersionId> known = regions.values().stream().flatMap(List::stream)
-                .sorted(Comparator.comparing(Span::from)).flatMap(span -> span.version().stream()).distinct().toList();
-        int margin = (int) Math.max(100,
-                10 + LETTER * regions.keySet().stream().mapToInt(String::length).max().orElse(0));
-        var svg = new Svg(margin + axis + 10, 34 * regions.size() + 22).named("Versions by region over time");
-        int row = 0;
-        for (Map.Entry<String, List<Span>> region : regions.entrySet()) {
-            double top = row++ * 34.0;
-            svg.text(new Svg.Point(0, top + 20), "title", region.getKey());
-            List<Span> spans = region.getValue();
-            for (int i = 0; i < spans.size(); i++) {
-                if (spans.get(i).version().isEmpty()) {
-                    continue;
-                }
-                VersionId version = spans.get(i).version().orElseThrow();
-                Instant end = i + 1 < spans.size() ? spans.get(i + 1).from() : now;
-                double left = margin + axis * Duration.between(from, spans.get(i).from()).toMillis() / whole;
-                double width = axis * Duration.between(spans.get(i).from(), end).toMillis() / whole;
-                svg.bar(new Svg.Point(left, top + 4), Math.max(2, width - 1), 24,
-                        COLORS.get(known.indexOf(version) % COLORS.size()));
-                if (width > 30) {
-                    svg.text(new Svg.Point(left + 6, top + 20), "on-color", fitted(version.value(), width - 4));
-                }
-            }
-        }
-        double foot = 34.0 * regions.size() + 16;
-        svg.text(new Svg.Point(margin, foot), "tick", Words.time(from) + " UTC");
-        svg.text(new Svg.Point(margin + axis, foot), "tick end", "now");
-        return svg.toString();
-    }
-
-    private static String fitted(String name, double width) {
-        int room = (int) (width / LETTER);
-        return name.length() <= room ? name : name.substring(0, room - 1) + "…";
     }
 }

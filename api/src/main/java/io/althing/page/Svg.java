@@ -49,6 +49,11 @@ public final class Svg {
                 Math.max(0, barWidth), Math.max(0, barHeight), color);
     }
 
+    /** A filled rectangle that shows its name under the pointer. */
+    public Svg bar(Point corner, double barWidth, double barHeight, String color, String name) {
+        return add("<g>").named(name).bar(corner, barWidth, barHeight, color).add("</g>");
+    }
+
     /** A small disc. */
     public Svg dot(Point at, String color) {
         return add("<circle cx='%.1f' cy='%.1f' r='4' fill='%s'/>", at.x(), at.y(), color);

@@ -96,7 +96,7 @@ class ModelPageTest {
     @Test
     void a_version_whose_name_is_longer_than_its_band_does_not_read_as_another() {
         assertThat(page().with(List.of(serves(Town.AP, "2026.12.10", 0), serves(Town.AP, "2026.12.11", 12)),
-                Instant.ofEpochSecond(100)).chart().wide()).contains("…<", ">2026.12.11<")
+                Instant.ofEpochSecond(100)).chart().wide()).contains(">202….10<", ">2026.12.11<")
                 .doesNotContain(">2026.12.10<");
     }
 
@@ -157,5 +157,14 @@ class ModelPageTest {
         assertThat(page().inOneRegion().stream().map(List::getLast))
                 .filteredOn(button -> button.words().contains("The rollout of digits v2 ends in all its regions"))
                 .extracting(RegionButton::name).containsExactly("Stop serving in us-east");
+    }
+
+    @Test
+    void a_band_without_room_for_its_name_has_it_under_the_pointer_and_in_a_list() {
+        ModelPage page = page().with(List.of(serves(Town.AP, "old", 0), serves(Town.AP, "new", 99)),
+                Instant.ofEpochSecond(100));
+
+        assertThat(Page.of("console/model.jte", page)).containsSubsequence("<title>Version new</title>",
+                "ap-south: new", "ap-south: old");
     }
 }
