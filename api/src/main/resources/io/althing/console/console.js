@@ -226,20 +226,26 @@ function quarantineButtons(refusal) {
     .filter(button => refusal.includes(` ${JSON.parse(button.dataset.body).version} is already rolled back or stopped`));
 }
 
-// The buttons for the stop that a refusal advises.
-function stopButtons(refusal) {
-  const [advice, named] = refusal.match(/To serve nothing: althing model stop \S+(?: --regions (\S+))?/) ?? [];
+// Copies of the buttons that stop the model only in these regions; without regions, of the one for all.
+function stopButtons(within) {
   return [...content.querySelectorAll('button[data-post$="/stop"]:enabled')].filter(button => {
     const {regions} = JSON.parse(button.dataset.body);
-    return advice && (named ? regions?.every(region => named.split(',').includes(region)) : !regions);
-  });
+    return within ? regions?.every(region => within.includes(region)) : !regions;
+  }).map(button => button.cloneNode(true));
+}
+
+// Other pages than the model's have no stop, and lead there.
+function stopOffer(within) {
+  const [buttons, href] = [stopButtons(within), `/console/models/${pressed.dataset.post.split('/')[3]}`];
+  return buttons.length || location.pathname === href ? buttons : [Object.assign(document.createElement('a'), {href, textContent: "Open the model's page"})];
 }
 
 // Where the node would not choose a version, each one that may be meant is a click away. So is the stop where there is no way back.
 function offerVersions({what = ''}) {
+  const [stop, regions] = what.match(/To serve nothing: althing model stop \S+(?: --regions (\S+))?/) ?? [];
   dialog.querySelector('#ask-versions').replaceChildren(...[...quarantineButtons(what), ...what.includes('press "Roll back" beside') ? servedButtons() : []]
     .map(button => Object.assign(button.cloneNode(), {textContent: `${button.textContent} ${JSON.parse(button.dataset.body).version}`})),
-  ...stopButtons(what).map(button => button.cloneNode(true)));
+  ...stop ? stopOffer(regions?.split(',')) : []);
 }
 
 // What is changed after the press would not be sent.
@@ -500,11 +506,11 @@ function takenBack(post, said, wanted, button) {
   }
   if (act !== 'rollback') return undefined;
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
-    + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT, or "Stop serving" on the model's page` : '';
+    + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT, or the stop for that region on the model's page` : '';
   const done = button.matches('.stop') ? `rolled back, and will not be served in ${regions.join(', ')}` : 'quarantined';
   return {
     result: `${version} is ${done}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
-    kept, stays: chosen || kept || segments, asked: mayStillServe(model, version, concerned, segments),
+    kept, remaining, stays: chosen || kept || segments, asked: mayStillServe(model, version, concerned, segments),
   };
 }
 
@@ -514,13 +520,14 @@ async function begunIn(rollout) {
 }
 
 // The page stands still behind the dialog, so the dialog names a version that the node chose, and regions that may still serve it.
-async function confirmed({result, kept = '', stays, asked}, request) {
+async function confirmed({result, kept = '', remaining, stays, asked}, request) {
   const [what, fault] = ['what', 'fault'].map(part => dialog.querySelector(`#ask-${part}`));
   const told = sent === request;
   if (told) {
     if (stays) reopen();
     what.textContent = `${result} Waiting for the regions to confirm.`;
     fault.textContent = kept;
+    dialog.querySelector('#ask-versions').replaceChildren(...kept ? stopOffer(remaining) : []);
     leaveOnlyClose();
   }
   const doubts = await asked;

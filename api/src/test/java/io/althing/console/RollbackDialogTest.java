@@ -170,6 +170,7 @@ class RollbackDialogTest {
         press(Town.OPERATOR.id(), MODEL, button);
         confirmUntil(FAULT + "?.includes('Not confirmed yet by eu-west, where users may still get v2')");
         assertThat(browser.text()).contains("still served in ap-south");
+        assertThat(browser.value("window['ask-versions'].textContent").asText()).isEqualTo("Stop serving in ap-south");
     }
 
     @Test
