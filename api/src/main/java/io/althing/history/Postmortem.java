@@ -110,7 +110,7 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
         List<RollbackVoteId> own = story.stream().flatMap(entry -> entry.events(Event.RollbackVoteOpened.class))
                 .map(Event.RollbackVoteOpened::rollbackVote).toList();
         List<String> summary = Stream.of(course(rollout, ended, story), users(rows, ended, story, exposure, parts),
-                parts.stream().flatMap(part -> bandit(rows, part).stream()), returned(rollout, served, now).stream(),
+                parts.stream().flatMap(part -> bandit(rows, part).stream()), returned(rows, served, now).stream(),
                 story.stream().flatMap(entry -> takenBack(rollout, entry, own, served))).flatMap(each -> each).toList();
         return new Postmortem(rollout, ended, summary, decision(story).map(Postmortem::decider), exposure, parts,
                 rows.difference(),
@@ -203,11 +203,12 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
     }
 
     /** That regions which had the version from the rollout went back to it later, and for how long any of them served it again. */
-    private static Optional<String> returned(Rollout rollout, List<Period> served, Instant now) {
+    private static Optional<String> returned(RolloutRows rows, List<Period> served, Instant now) {
+        Rollout rollout = rows.rollout();
         Set<Region> reached = new HashSet<>();
         List<Period> again = new ArrayList<>();
         for (Period period : served.reversed()) {
-            if (period.rollout().equals(Optional.of(rollout.id()))) {
+            if (period.rollout().equals(Optional.of(rollout.id())) && !rows.hadBefore().contains(period.region())) {
                 reached.add(period.region());
             } else if (period.version().equals(rollout.version()) && period.rollout().isPresent()) {
                 reached.remove(period.region());

@@ -42,7 +42,8 @@ final class Story {
             List<Event.ModelRolledBack> backs = entry.events(Event.ModelRolledBack.class)
                     .filter(e -> e.model().equals(rollout.model()) && e.version().equals(rollout.version())).toList();
             boolean back = again
-                    ? backs.stream().flatMap(e -> e.regions().stream())
+                    ? backs.stream()
+                            .flatMap(e -> Stream.concat(e.regions().stream(), e.kept().orElse(List.of()).stream()))
                             .anyMatch(region -> has.getOrDefault(region, false))
                     : !backs.isEmpty();
             if (follow(has, entry, rollout)) {

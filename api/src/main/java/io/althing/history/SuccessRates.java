@@ -79,16 +79,20 @@ final class SuccessRates {
      *
      * @param patience how long after its rollback each region has to say whether its users recovered
      */
-    record Left(Rollout rollout, Map<Region, Duration> patience) {
+    record Left(Rollout rollout, Map<Region, Duration> patience, Set<Region> begun) {
         Left {
             patience = Map.copyOf(patience);
+            begun = Set.copyOf(begun);
         }
 
         static Left of(RegistryState state, Rollout rollout) {
             long lost = Policies.global(state, rollout.policySet()).regionLostAfterMillis();
-            return new Left(rollout, state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+            List<RegionRollout> parts = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/");
+            return new Left(rollout, parts.stream()
                     .collect(Collectors.toMap(RegionRollout::region, part -> Duration.ofMillis(
-                            lost + ModelPolicies.of(state, rollout, part).rollback().recoveryWindowMillis()))));
+                            lost + ModelPolicies.of(state, rollout, part).rollback().recoveryWindowMillis()))),
+                    parts.stream().filter(part -> part.step() >= 0).map(RegionRollout::region)
+                            .collect(Collectors.toSet()));
         }
 
         /** A rollout that went back in some regions only, or was aborted, never escalates. */
@@ -167,7 +171,9 @@ final class SuccessRates {
                 EntryReader log) {
             List<Event.RegionRolledBack> leaving = entry.events(Event.RegionRolledBack.class)
                     .filter(e -> e.region().equals(target.region()) && Optional.ofNullable(left.get(e.rollout()))
-                            .filter(each -> each.rollout().model().equals(target.model())).isPresent())
+                            .filter(each -> each.rollout().model().equals(target.model()))
+                            .filter(each -> target.stable().isPresent() || each.begun().contains(e.region()))
+                            .isPresent())
                     .toList();
             if (leaving.isEmpty() && !voted(entry, target)
                     && entry.events(Event.ModelRolledBack.class)

@@ -3,6 +3,7 @@ package io.althing.history;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.MetricRule;
+import io.althing.registry.PolicyRanges;
 import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
@@ -50,7 +51,7 @@ final class Suggestions {
             suggestions.unjudged().ifPresent(all::add);
             suggestions.again(failures).ifPresent(all::add);
         }
-        return all;
+        return all.stream().distinct().toList();
     }
 
     private static <E extends Event> Stream<E> events(List<LogEntry> entries, Class<E> type) {
@@ -63,7 +64,8 @@ final class Suggestions {
                 .flatMap(opened -> opened.opener().stream())
                 .flatMap(region -> entry.events(Event.VoteCast.class).map(Event.VoteCast::vote)
                         .filter(vote -> vote.region().equals(region)))
-                .findFirst();
+                .findFirst().or(() -> entry.events(Event.VoteCast.class).map(Event.VoteCast::vote)
+                        .filter(vote -> vote.basis().startsWith(Vote.FAILED_TOO)).findFirst());
         return verdict.filter(vote -> !byCopies(vote.region()) && rows.bandit(vote.region()).isEmpty())
                 .flatMap(vote -> {
                     List<Event.RegionAdvanced> steps = events(story, Event.RegionAdvanced.class)
@@ -119,8 +121,10 @@ final class Suggestions {
                                 + users + " users of " + version + "; the step before, "
                                 + Words.share(smaller.weightBasisPoints()) + ", had passed after "
                                 + users(step.evidence()),
-                        "Stay longer at the smaller share: with a longer pause there, or with spec.analysis.minSampleSize: "
-                                + users));
+                        "Stay longer at the smaller share: with a longer pause there"
+                                + (users > PolicyRanges.MIN_SAMPLE_SIZE.most()
+                                        ? ""
+                                        : ", or with spec.analysis.minSampleSize: " + users)));
     }
 
     /** A region may find harm while it is given its next step, and then never takes that. */

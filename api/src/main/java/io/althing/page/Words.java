@@ -138,7 +138,9 @@ public final class Words {
                 return of(withoutSpared(event, events));
             }
             boolean moved = events.stream().anyMatch(
-                    other -> other instanceof Event.TargetChanged target && target.region().equals(left.region()));
+                    other -> other instanceof Event.TargetChanged target && target.region().equals(left.region()))
+                    && events.stream().noneMatch(other -> other instanceof Event.ServingStopped stop
+                            && stop.regions().contains(left.region()));
             return (moved || left.gradual() || left.watching()
                     ? of(event)
                     : Optional.of(left.region() + " leaves the rollout" + ofRollback(left.why())))

@@ -17,6 +17,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.Vote;
 import io.althing.registry.evidence.LogWealth;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -182,5 +183,34 @@ class PostmortemTest {
         town.does(Town.OPERATOR, new Command.AbortRollout(rollout, "error_rate in __init__, ~5 to ~9"));
         assertThat(Markdown.of(postmortem(rollout, List.of())))
                 .contains("error_rate in \\_\\_init\\_\\_, \\~5 to \\~9");
+    }
+
+    @Test
+    void a_rollback_is_told_by_the_rollout_of_a_region_that_had_to_keep_the_version() {
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "a break"));
+        town.confirmAll();
+        recordAs(Town.OPERATOR);
+        RolloutId first = town.rollout(Town.V2, Town.AP);
+        town.promote(first, Town.AP);
+        town.promote(town.rollout(Town.V2, Town.EU), Town.EU);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        assertThat(Story.of(town.rollout(first), List.of(), story).stream()
+                .flatMap(entry -> entry.events(Event.ModelRolledBack.class))).singleElement()
+                .satisfies(back -> assertThat(back.kept()).contains(List.of(Town.AP)));
+    }
+
+    @Test
+    void a_region_whose_analysis_failed_after_another_opened_the_vote_gets_advice_too() {
+        town.agrees(Papers.regionPolicy(Town.US, RegionPolicy.Strategy.ALL_AT_ONCE)
+                .with(new RegionPolicy.Monitoring(200, 86_400_000)));
+        recordAs(Town.CONTROLLER);
+        RolloutId rollout = town.live(Town.V2);
+        var vote = new RollbackVoteId(town.ulid());
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, vote, rollout, Town.AP));
+        town.does(Town.agent(Town.US),
+                new Command.CastVote(vote, Town.US, Vote.Choice.ROLLBACK, Papers.evidence(99, 4.7),
+                        Vote.FAILED_TOO + "accuracy fell", Town.signed(Town.US)));
+        assertThat(postmortem(rollout, List.of()).suggestions())
+                .anyMatch(told -> told.fact().startsWith("us-east found harm"));
     }
 }

@@ -3,6 +3,7 @@ package io.althing.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.Codecs;
+import io.althing.page.Words;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
@@ -237,5 +238,14 @@ class SuccessRatesTest {
                         target.canary().map(CanaryShare::version),
                         target.canary().map(CanaryShare::live).orElse(0), Town.NOON),
                 "", Town.signed(region)));
+    }
+
+    @Test
+    void a_stop_in_a_region_that_has_not_begun_is_no_rollback() {
+        town.rollout(Town.V2);
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.EU), "retired"));
+        assertThat(Words.ofEntry(town.last())).isNotEmpty().noneMatch(line -> line.contains("eu-west rolled back"));
+        town.confirmAll();
+        assertThat(rollbacks(Optional.empty())).containsExactly("digits 0 of 0");
     }
 }

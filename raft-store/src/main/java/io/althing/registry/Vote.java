@@ -9,6 +9,9 @@ import java.time.Instant;
  */
 public record Vote(RollbackVoteId rollbackVote, Region region, Choice choice, RegionEvidence evidence, String basis,
         Signature signature, Instant at) {
+    /** Begins the basis of a region whose own analysis failed, if another one opened the vote. */
+    public static final String FAILED_TOO = "the analysis failed here too: ";
+
     /** What a region says. */
     public enum Choice {
         ROLLBACK, KEEP, ABSTAIN

@@ -131,7 +131,7 @@ final class RollbackVotePlan {
                 .flatMap(act -> act.failedAnalysis().stream())
                 .findFirst()
                 .map(own -> unsigned(now, rollbackVote, Vote.Choice.ROLLBACK, own.evidence(),
-                        "the analysis failed here too: " + own.basis()));
+                        Vote.FAILED_TOO + own.basis()));
         return failed.or(() -> Optional.ofNullable(now.local().analyses().get(rollbackVote.rollout()))
                 .filter(state -> !state.evidence().metrics().isEmpty())
                 .map(state -> byChecks(now, rollbackVote, state, alpha)));
