@@ -142,7 +142,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     private RolloutList with(List<Line> found, Optional<Long> start, String why) {
         Stream<String> listed = found.stream().flatMap(line -> line.rollout().scope().stream()).map(Region::value);
-        return new RolloutList(layout, search, Stream.concat(regions.stream(), listed).distinct().sorted().toList(), found, start.map(search::next), "", why);
+        return new RolloutList(layout, search, Stream.concat(regions.stream(), listed).distinct().sorted().toList(),
+                found, start.map(search::next), "", why);
     }
 
     private List<Line> wanted(RegistryState state, EntryRecord entry) {

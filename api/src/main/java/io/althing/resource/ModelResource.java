@@ -87,23 +87,25 @@ final class ModelResource implements Resource {
         var segments = new TreeSet<String>();
         receipt.auditIndex().ifPresent(at -> {
             fields.put("auditIndex", Json.number(at));
-            List<Event> events = api.store().audit().entries(at, 1).stream().flatMap(entry -> codec.events(entry).stream()).toList();
+            List<Event> events = api.store().audit().entries(at, 1).stream()
+                    .flatMap(entry -> codec.events(entry).stream()).toList();
             events.forEach(event -> {
-                        if (event instanceof Event.ServingStopped stopped && stopped.model().equals(model)) {
-                            fields.put("regions", names(stopped.regions().stream()));
-                        } else if (event instanceof Event.TargetChanged target && !target.model().equals(model)) {
-                            segments.add(target.model().value());
-                        } else if (event instanceof Event.ModelRolledBack back && back.model().equals(model)) {
-                            fields.put("regions", names(back.regions().stream()));
-                            fields.put("version", Json.string(back.version().value()));
-                            List<Region> affected = Words.affected(back, events);
-                            fields.put("unchanged", names(back.regions().stream().filter(region -> !affected.contains(region))));
-                            fields.put("remaining", names(targets.stream().filter(t -> t.names(back.version()))
-                                    // before a repeated request, the version may have been rolled out again
-                                    .filter(t -> t.index() <= receipt.index() || !back.regions().contains(t.region()))
-                                    .map(ServingTarget::region)));
-                        }
-                    });
+                if (event instanceof Event.ServingStopped stopped && stopped.model().equals(model)) {
+                    fields.put("regions", names(stopped.regions().stream()));
+                } else if (event instanceof Event.TargetChanged target && !target.model().equals(model)) {
+                    segments.add(target.model().value());
+                } else if (event instanceof Event.ModelRolledBack back && back.model().equals(model)) {
+                    fields.put("regions", names(back.regions().stream()));
+                    fields.put("version", Json.string(back.version().value()));
+                    List<Region> affected = Words.affected(back, events);
+                    fields.put("unchanged",
+                            names(back.regions().stream().filter(region -> !affected.contains(region))));
+                    fields.put("remaining", names(targets.stream().filter(t -> t.names(back.version()))
+                            // before a repeated request, the version may have been rolled out again
+                            .filter(t -> t.index() <= receipt.index() || !back.regions().contains(t.region()))
+                            .map(ServingTarget::region)));
+                }
+            });
         });
         if (!segments.isEmpty()) {
             fields.put("segments", Json.array(segments.stream().map(Json::string).toList()));

@@ -240,10 +240,10 @@ public final class TestRegion implements AutoCloseable {
 
     /** Removes a lost region from the cluster. */
     public void remove(Region lost) {
-Stream.of(Town.OPERATOR, Town.ADMIN)
+        Stream.of(Town.OPERATOR, Town.ADMIN)
                 .forEach(who -> propose(who, new Command.DeclareRegionAbsent(lost, "fire")));
         propose(Town.ADMIN, new Command.RecordMembership(new NodeId("node-" + lost), lost, "127.0.0.1:10",
                 Command.MembershipChange.REMOVED, ""));
         propose(Town.ADMIN, new Command.RemoveRegion(lost, "gone"));
-}
+    }
 }

@@ -49,7 +49,8 @@ final class RollbackNews {
         List<String> changed = back.path("regions").valueStream()
                 .filter(region -> unchanged.valueStream().noneMatch(region::equals)).map(JsonNode::asText).toList();
         out.println(what + " rolled back" + (changed.isEmpty() ? "" : " in " + String.join(", ", changed))
-                + (unchanged.isEmpty() ? "" : ", without a change of traffic in " + Views.join(unchanged)) + "; audit entry "
+                + (unchanged.isEmpty() ? "" : ", without a change of traffic in " + Views.join(unchanged))
+                + "; audit entry "
                 + Views.text(back, "auditIndex"));
         back.path("segments").forEach(segment -> out.println("the segment " + segment.asText()
                 + " had the same files and is rolled back too: althing model show " + segment.asText()));

@@ -44,6 +44,7 @@ class RollbackOutputTest extends AlthingSetUp {
                 "{\"version\":\"v2\",\"regions\":[\"eu-west\",\"us-east\"],\"unchanged\":[\"eu-west\"]}");
         us.answer("GET /v1/models/digits/serving", 200, "{\"items\":[]}");
         assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
-        assertThat(out.toString()).contains("digits v2 rolled back in us-east, without a change of traffic in eu-west;");
+        assertThat(out.toString())
+                .contains("digits v2 rolled back in us-east, without a change of traffic in eu-west;");
     }
 }
