@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An agent restarts while its region has v2 beside v1, and v1 does not load. */
+/** An agent restarts while its region has v2 beside v1, or goes from one to the other, and one of them is not loaded. */
 class RestartWhileMonitoringTest {
     private static final String HOLDBACK = "strategy: {allAtOnce: {}}\nmonitoring: {holdback: 2, duration: 7d}";
 
@@ -73,6 +73,24 @@ class RestartWhileMonitoringTest {
         world.away.add(V1);
         reboot();
         assertThat(station.router.actual(DIGITS).stable()).isEmpty();
+    }
+
+    @Test
+    void the_version_that_is_replaced_during_the_start_answers_until_the_new_one_is_loaded() {
+        world.under("strategy: {allAtOnce: {}}").serving();
+        station.host.busy = true;
+        reboot();
+        world.away.add(V2);
+        world.rollout(V2, AP);
+        world.passes(1_000);
+        station.host.catchUp();
+        world.passes(500);
+        assertThat(station.router.actual(DIGITS).stable()).contains(V1);
+
+        world.away.clear();
+        station.host.busy = false;
+        station.host.catchUp();
+        world.until("v2 is served", () -> world.serves(AP, V2));
     }
 
     private RolloutId rollOut(String strategy) {

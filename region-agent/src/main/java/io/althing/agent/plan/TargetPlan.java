@@ -128,7 +128,7 @@ public final class TargetPlan {
                     && versions(wanted).noneMatch(v -> now.local().actWaits(wanted.model(), v))
                     && now.view().index() >= now.local().contact().written() && !fenced(now, wanted);
             if (allowed) {
-                stableFirst(now, wanted, actual).or(() -> monitoredAlone(now, target, wanted, actual))
+                stableFirst(now, wanted, actual).or(() -> StandIn.of(now, target, wanted, actual))
                         .ifPresent(actions::add);
                 actions.addAll(whenHosted(now, wanted));
             } else if (actual.stable().isEmpty()) {
@@ -177,26 +177,11 @@ public final class TargetPlan {
                         : Optional.empty();
     }
 
-    /** Rather than nobody, everybody gets a version that the region has served and only monitors, while the one before does not load. */
-    private static Optional<AgentAction> monitoredAlone(AgentPlan.Situation now, ServingTarget target,
-            RouteTarget wanted, ActualWeights actual) {
-        boolean fails = wanted.stable().filter(v -> actual.stable().isEmpty() && !hosted(now, wanted, v))
-                .map(v -> new LocalState.Hosted(wanted.model(), v))
-                .filter(v -> now.local().failing().contains(v) || now.local().unservable().containsKey(v)).isPresent();
-        return wanted.canary()
-                .filter(share -> fails && now.view().rollouts().stream().map(RegionView.Part::part)
-                        .anyMatch(part -> part.rollout().equals(share.rollout()) && part.full()))
-                .map(CanaryShare::version)
-                .filter(v -> hosted(now, wanted, v) && target.actual().filter(last -> last.answersWith(v)).isPresent())
-                .map(v -> new AgentAction.ApplyTarget(
-                        new RouteTarget(wanted.model(), wanted.index(), Optional.of(v), Optional.empty())));
-    }
-
     private static Stream<VersionId> versions(RouteTarget wanted) {
         return Stream.concat(wanted.stable().stream(), wanted.canary().map(CanaryShare::version).stream());
     }
 
-    private static boolean hosted(AgentPlan.Situation now, RouteTarget wanted, VersionId version) {
+    static boolean hosted(AgentPlan.Situation now, RouteTarget wanted, VersionId version) {
         return now.local().hosted().contains(new LocalState.Hosted(wanted.model(), version));
     }
 
