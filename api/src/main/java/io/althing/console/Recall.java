@@ -148,7 +148,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     public String liftWords(VersionId version) {
         return version + " may be rolled out again" + main
                 .map(model -> ", unless " + model + " has its files in quarantine: lift that there, too.").orElse(".")
-                + " Rollbacks may then return to it where a newer version had replaced it. Regions that took it from their users, or stopped it, need a new rollout of it first.";
+                + " In a region that has served it, a later rollback may give it to all users without a rollout, also in place of an older version.";
     }
 
     /** What a person is told who is about to stop serving the model. */

@@ -295,7 +295,7 @@ final class VersionCommands {
         }
     }
 
-    @Command(name = "lift-quarantine", description = "Let a version that failed be rolled out again. Rollbacks may return to it where a newer version had replaced it.")
+    @Command(name = "lift-quarantine", description = "Let a version that failed be rolled out again. Rollbacks may then return to it, also from an older version.")
     int liftQuarantine(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Option(names = "--reason", required = true, description = "why; kept in the audit log") String reason) {
