@@ -268,6 +268,12 @@ class Client:
                 f" to serve nothing there: althing model stop {_name(model)} --regions {','.join(done.remaining)} --reason TEXT",
                 stacklevel=2,
             )
+        for other in raw.get("displaced", []):
+            warnings.warn(
+                f"this also ends rollout {other['rollout']} of {other['version']} in {', '.join(other['regions'])};"
+                " if you still want that version there, it needs a new rollout",
+                stacklevel=2,
+            )
         return done
 
     def send_labels(

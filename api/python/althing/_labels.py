@@ -53,16 +53,26 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
 
 
 def _items(labels: Any) -> list[dict[str, Any]]:
+    index = getattr(labels, "index", None)
+    index_name = getattr(index, "name", None)
+    by_index = index_name in ("requestId", "unit")
     if hasattr(labels, "to_dicts"):
         return list(labels.to_dicts())
     if hasattr(labels, "columns") and hasattr(labels, "to_dict"):
-        return list(labels.to_dict("records"))
+        ids_in_index = by_index and index_name not in labels.columns
+        return list((labels.reset_index() if ids_in_index else labels).to_dict("records"))
     if hasattr(labels, "items"):
         if "requestId" in labels or "unit" in labels:
             return [dict(labels.items())]
         if "label" in labels and type(labels) is dict and len(labels) <= 3:
             warnings.warn("'label' is taken for a request's id; a single item needs the key 'requestId' or 'unit'", stacklevel=4)
-        by = "unit" if getattr(getattr(labels, "index", None), "name", None) == "unit" else "requestId"
+        if index_name is None and getattr(index, "inferred_type", None) == "integer":
+            warnings.warn(
+                "the Series' index has no name and may be row numbers, but is taken for the requests' ids;"
+                " give frame.set_index('requestId')['label']",
+                stacklevel=4,
+            )
+        by = "unit" if index_name == "unit" else "requestId"
         return [{by: name, "label": label} for name, label in labels.items()]
     if isinstance(labels, Iterable):
         items = list(labels)

@@ -115,7 +115,8 @@ class RollsBackPartly(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.wfile.write(b"HTTP/1.0 200 OK\r\nAlthing-Region: us-east\r\n\r\n")
-        self.wfile.write(b'{"version": "v2", "regions": ["us-east"], "remaining": ["eu-west"]}')
+        self.wfile.write(b'{"version": "v2", "regions": ["us-east"], "remaining": ["eu-west"],')
+        self.wfile.write(b'"displaced": [{"rollout": "R", "version": "v3", "regions": ["us-east"]}]}')
 
     do_GET = do_POST
 
@@ -227,6 +228,16 @@ class ClientTest(unittest.TestCase):
     def test_a_rollback_advises_a_stop_only_where_the_version_remains(self):
         with self.assertWarnsRegex(UserWarning, "model stop pay --regions eu-west --reason"):
             self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
+
+    def test_a_rollback_names_the_rollout_of_another_version_that_it_ends(self):
+        with self.assertWarnsRegex(UserWarning, "ends rollout R of v3 in us-east"):
+            self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
+
+    def test_row_numbers_are_taken_for_ids_only_with_a_warning(self):
+        class Series(dict):
+            index = SimpleNamespace(name=None, inferred_type="integer")
+
+        self.assertWarnsRegex(UserWarning, "set_index", _labels._items, Series({0: 1}))
 
     def test_a_start_names_the_freeze_that_holds_it(self):
         with self.assertWarnsRegex(UserWarning, "frozen for the sale"):

@@ -18,8 +18,10 @@ import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.store.Consistency;
 import io.althing.store.Receipt;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -97,6 +99,7 @@ final class ModelResource implements Resource {
                 } else if (event instanceof Event.ModelRolledBack back && back.model().equals(model)) {
                     fields.put("regions", names(back.regions().stream()));
                     fields.put("version", Json.string(back.version().value()));
+                    fields.put("displaced", displaced(back, events));
                     List<Region> affected = Words.affected(back, events);
                     fields.put("unchanged",
                             names(back.regions().stream().filter(region -> !affected.contains(region))));
@@ -111,6 +114,24 @@ final class ModelResource implements Resource {
             fields.put("segments", Json.array(segments.stream().map(Json::string).toList()));
         }
         return Json.object(fields);
+    }
+
+    /** The rollouts of the model's other versions that regions left with a rollback. Blocks. */
+    private Json displaced(Event.ModelRolledBack back, List<Event> events) {
+        Map<String, List<Region>> left = new TreeMap<>();
+        for (Event event : events) {
+            if (event instanceof Event.RegionRolledBack part) {
+                left.computeIfAbsent(part.rollout().value(), id -> new ArrayList<>()).add(part.region());
+            }
+        }
+        return Json.array(api.store().read(new Consistency.Local(), state -> left.entrySet().stream()
+                .flatMap(each -> state.get(Table.ROLLOUTS, each.getKey()).stream()
+                        .filter(rollout -> rollout.model().equals(back.model())
+                                && !rollout.version().equals(back.version()))
+                        .<Json>map(rollout -> Json.object(Map.of("rollout", Json.string(each.getKey()),
+                                "version", Json.string(rollout.version().value()), "regions",
+                                names(each.getValue().stream().distinct().sorted())))))
+                .toList()).join().value());
     }
 
     private static Json names(Stream<Region> regions) {

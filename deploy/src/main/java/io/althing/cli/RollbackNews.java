@@ -54,6 +54,10 @@ final class RollbackNews {
                 + Views.text(back, "auditIndex"));
         back.path("segments").forEach(segment -> out.println("the segment " + segment.asText()
                 + " had the same files and is rolled back too: althing model show " + segment.asText()));
+        back.path("displaced")
+                .forEach(other -> out.println("this also ends rollout " + Views.text(other, "rollout") + " of "
+                        + Views.text(other, "version") + " in " + Views.join(other.path("regions"))
+                        + ". If you still want that version there, it needs a new rollout"));
         back.path("remaining").forEach(region -> out.println(region.asText() + " still serves " + what
                 + ": it has served no other version that never failed. To serve nothing there: " + stop(region)));
         out.flush();

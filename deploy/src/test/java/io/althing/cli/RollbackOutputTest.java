@@ -39,12 +39,14 @@ class RollbackOutputTest extends AlthingSetUp {
     }
 
     @Test
-    void a_region_whose_traffic_did_not_change_is_not_called_rolled_back() {
+    void a_rollback_names_regions_whose_traffic_did_not_change_and_other_rollouts_that_it_ends() {
         us.answer("POST /v1/models/digits/rollback", 200,
-                "{\"version\":\"v2\",\"regions\":[\"eu-west\",\"us-east\"],\"unchanged\":[\"eu-west\"]}");
+                "{\"version\":\"v2\",\"regions\":[\"eu-west\",\"us-east\"],\"unchanged\":[\"eu-west\"],"
+                        + "\"displaced\":[{\"rollout\":\"R\",\"version\":\"v3\",\"regions\":[\"us-east\"]}]}");
         us.answer("GET /v1/models/digits/serving", 200, "{\"items\":[]}");
         assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
         assertThat(out.toString())
-                .contains("digits v2 rolled back in us-east, without a change of traffic in eu-west;");
+                .contains("digits v2 rolled back in us-east, without a change of traffic in eu-west;",
+                        "ends rollout R of v3 in us-east");
     }
 }
