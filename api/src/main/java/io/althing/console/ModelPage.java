@@ -3,6 +3,7 @@ package io.althing.console;
 import io.althing.catalog.ModelEntry;
 import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntry;
+import io.althing.history.Difference;
 import io.althing.history.Happened;
 import io.althing.history.SuccessRate;
 import io.althing.registry.Alias;
@@ -85,7 +86,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
-                                        Regions.lingering(state, target)))
+                                        Regions.lingering(state, target), Difference.toBeReplaced(state, target)))
                                 .toList(),
                         ServingChart.NONE, List.of(), "", Optional.empty()));
     }
@@ -132,7 +133,8 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
      * @param share its canary's, in words
      * @param lingering what it may still serve instead
      */
-    public record Place(ServingTarget target, String share, List<VersionId> lingering) {
+    public record Place(ServingTarget target, String share, List<VersionId> lingering,
+            Optional<VersionId> toBeReplaced) {
         public Place {
             lingering = List.copyOf(lingering);
         }
@@ -191,7 +193,8 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     /** What a person is told who is about to roll the version out. */
     public String trial(VersionEntry version) {
         VersionId name = version.version().version();
-        List<String> have = serving.stream().map(Place::target)
+        List<String> have = serving.stream().filter(place -> place.toBeReplaced().equals(Optional.of(name)))
+                .map(Place::target)
                 .filter(target -> target.stable().equals(Optional.of(name)))
                 .map(target -> target.region().value()).filter(regions.offered()::contains).toList();
         return open.stream().filter(rollout -> rollout.state().active())

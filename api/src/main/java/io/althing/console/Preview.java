@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 /** What a button would do if the reader pressed it now, in words for its dialog. */
 record Preview(RegistryState state, Actor reader) {
     private static final String REASON = "a preview";
+    private static final String ANOTHER = " If another version does harm, press \"Roll back\" beside that.";
     private static final Pattern UNQUARANTINED = Pattern
             .compile(
                     "^(?: As of now, this would be refused: )?\\S+ (\\S+) is already rolled back or stopped, but not quarantined");
@@ -90,6 +91,7 @@ record Preview(RegistryState state, Actor reader) {
                 " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
                         ? refused.rejection().detail().replaceFirst("To serve nothing: .*? --reason TEXT",
                                 "$0, or \"Stop serving\" on the model's page")
+                                + (version.isEmpty() ? canaries(model) : "")
                         : refused.rejection().detail().replaceFirst("\\. (?!Not confirmed yet).*", "")
                                 + buttons(model, refused.rejection()));
             case Outcome.Accepted accepted -> {
@@ -105,9 +107,18 @@ record Preview(RegistryState state, Actor reader) {
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
                         + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted, "")
                         + leaving(accepted, regions)
-                        + broken(model, accepted);
+                        + broken(model, accepted)
+                        + (version.isEmpty() && moves.isEmpty() && served(model) ? ANOTHER : "");
             }
         };
+    }
+
+    /** A canary can always go back, but a rollback without a name passes over one that has had no users. */
+    private String canaries(ModelName model) {
+        return state.all(Table.TARGETS, model + "/").stream().flatMap(target -> target.canary().stream()).findFirst()
+                .map(canary -> ". To take back only the canary " + canary.version()
+                        + ", press \"Roll back\" beside it.")
+                .orElse("");
     }
 
     /** The buttons that stand for the commands in a refusal. */
@@ -118,7 +129,7 @@ record Preview(RegistryState state, Actor reader) {
                                 ? "\"Roll back\""
                                 : "\"Quarantine\"")
                 + " beside it."
-                + (served(model) ? " If another version does harm, press \"Roll back\" beside that." : ""))
+                + (served(model) ? ANOTHER : ""))
                 .orElse(served(model) ? ". To name a version, press \"Roll back\" beside it." : ".");
     }
 

@@ -8,6 +8,7 @@ import io.althing.registry.Artifact;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Index;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -45,18 +46,25 @@ public record Difference(VersionId before, List<FieldChange> changes) {
 
     /** The versions that a rollout's regions served before, first that of a region that has begun. */
     public static List<Replaced> replaced(RegistryState state, Rollout rollout) {
-        Optional<Rollout> monitored = outlasting(state, rollout);
         Map<VersionId, String> regions = new LinkedHashMap<>();
+        servedBefore(state, rollout)
+                .forEach((region, before) -> regions.merge(before, region.value(), (some, next) -> some + ", " + next));
+        regions.remove(rollout.version());
+        return regions.entrySet().stream().map(each -> new Replaced(each.getKey(), each.getValue())).toList();
+    }
+
+    /** The version that most users of each region had before the rollout, first the regions that have begun. */
+    static Map<Region, VersionId> servedBefore(RegistryState state, Rollout rollout) {
+        Optional<Rollout> monitored = outlasting(state, rollout);
+        Map<Region, VersionId> versions = new LinkedHashMap<>();
         state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
                 .sorted(Comparator.comparing(part -> part.step() < 0))
                 .forEach(part -> monitored
                         .filter(former -> state.get(Table.REGION_ROLLOUTS, Table.key(former.id(), part.region()))
                                 .filter(there -> there.full() && there.previous().equals(part.previous())).isPresent())
                         .map(Rollout::version).or(() -> previous(state, rollout, part))
-                        .filter(before -> !before.equals(rollout.version()))
-                        .ifPresent(before -> regions.merge(before, part.region().value(),
-                                (some, next) -> some + ", " + next)));
-        return regions.entrySet().stream().map(each -> new Replaced(each.getKey(), each.getValue())).toList();
+                        .ifPresent(before -> versions.put(part.region(), before)));
+        return versions;
     }
 
     /** The rollout whose monitoring went on when this request was ended. The request's parts name the holdback's version. */

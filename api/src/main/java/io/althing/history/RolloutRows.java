@@ -22,13 +22,16 @@ import java.util.stream.Collectors;
  *
  * @param policies each region's, as agreed when the rollout was requested; {@code global} likewise
  * @param vote the latest rollback vote, and {@code votes} what regions said in it
+ * @param hadBefore the regions that served the version before the rollout, to more than a holdback
  */
 public record RolloutRows(Rollout rollout, List<RegionRollout> parts, Map<Region, RegionPolicy> policies,
-        GlobalPolicy global, Optional<RollbackVote> vote, List<Vote> votes, Optional<Difference> difference) {
+        GlobalPolicy global, Optional<RollbackVote> vote, List<Vote> votes, Optional<Difference> difference,
+        List<Region> hadBefore) {
     public RolloutRows {
         parts = List.copyOf(parts);
         policies = Map.copyOf(policies);
         votes = List.copyOf(votes);
+        hadBefore = List.copyOf(hadBefore);
     }
 
     /** The rows of the rollout, if there is one. */
@@ -42,7 +45,7 @@ public record RolloutRows(Rollout rollout, List<RegionRollout> parts, Map<Region
                             part -> ModelPolicies.of(state, rollout, part))),
                     Policies.global(state, rollout.policySet()), vote,
                     vote.map(v -> state.all(Table.VOTES, v.id() + "/")).orElseGet(List::of),
-                    Difference.of(state, rollout));
+                    Difference.of(state, rollout), hadBefore(state, rollout, parts));
         });
     }
 
@@ -53,9 +56,10 @@ public record RolloutRows(Rollout rollout, List<RegionRollout> parts, Map<Region
                 .findFirst();
     }
 
-    /** The regions that served the version before the rollout brought it. */
-    public List<Region> hadBefore() {
+    private static List<Region> hadBefore(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
         return parts.stream().filter(part -> part.previous().equals(Optional.of(rollout.version())))
-                .map(RegionRollout::region).toList();
+                .map(RegionRollout::region)
+                .filter(region -> rollout.version().equals(Difference.servedBefore(state, rollout).get(region)))
+                .toList();
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.history.Difference;
 import io.althing.catalog.VersionEntries;
+import io.althing.history.RolloutRows;
 import io.althing.page.Page;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
@@ -305,5 +306,36 @@ class PreviewTest {
                 .contains("eu-west leaves the rollout too", "The rollout of digits v2 ends");
         plain.does(Town.OPERATOR, plain.rollback(Optional.of(Town.V2), Town.US));
         assertThat(plain.rollout(id).state()).isEqualTo(Rollout.State.ABORTED);
+    }
+
+    @Test
+    void a_request_for_the_holdbacks_version_does_not_look_fulfilled() {
+        town.live(Town.V2);
+        RolloutId id = town.requests(Town.V1);
+        assertThat(RolloutRows.of(town.state(), id).orElseThrow().hadBefore()).isEmpty();
+        town.does(Town.OPERATOR, new Command.AbortRollout(id, "a slip"));
+        assertThat(RolloutRows.of(town.state(), id).orElseThrow().hadBefore()).isEmpty();
+    }
+
+    @Test
+    void an_emergency_rollback_that_moves_nobody_offers_the_served_versions() {
+        town.advance(town.rollout(Town.V2), Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        town.does(Town.OPERATOR,
+                new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, Town.V2, List.of(), "again"));
+        assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("no region changes",
+                "press \"Roll back\" beside");
+    }
+
+    @Test
+    void a_version_that_gets_only_copies_is_offered_beside_the_stop() {
+        town.agrees(Papers.regionPolicy(Town.AP).withSteps(List.of(new RegionPolicy.Step.Mirror(5_000),
+                new RegionPolicy.Step.Pause(Optional.of(2_000L)), new RegionPolicy.Step.SetWeight(10_000))));
+        town.advance(town.rollout(Town.V2), Town.AP);
+        town.confirmAll();
+        assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("Stop serving",
+                "canary v2, press \"Roll back\" beside");
     }
 }

@@ -169,8 +169,7 @@ class RollbackDialogTest {
         Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
         press(Town.OPERATOR.id(), MODEL, button);
         confirmUntil(FAULT + "?.includes('Not confirmed yet by eu-west, where users may still get v2')");
-        assertThat(browser.text()).contains("still served in ap-south");
-        assertThat(browser.value("window['ask-versions'].textContent").asText()).isEqualTo("Stop serving in ap-south");
+        assertThat(browser.text()).contains("still served in ap-south", "Stop serving in ap-south");
     }
 
     @Test
