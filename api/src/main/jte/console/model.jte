@@ -54,7 +54,7 @@
 @if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet. Press "New version", or run <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
 @if(metrics.more())<p class="note">This table has five of the metrics. A version's page and "Compare" have all; "Search versions" shows those that you name.</p>@endif
 <div class="wide"><table class="stacked versions"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">State</th><th scope="col">Serves in</th>
-@for(String metric : metrics.names())<th scope="col">@for(String part : metric.split("(?<=[_/.])|(?<=[a-z]{2})(?=[A-Z])"))${part}<wbr>@endfor</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>
+@for(String metric : metrics.names())<th scope="col">@template.console.metricName(name = metric)</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>
 @for(var entry : page.versions())
 !{var version = entry.version();}
 <tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${io.althing.console.Pairs.excerpt(version.description())}</div><div class="note">since @template.console.time(at = version.createdAt())</div>

@@ -43,7 +43,7 @@
 @for(String signal : figures.signals())<p class="doubtful">A hint, not proof; ${signal}</p>@endfor
 @if(!figures.metrics().isEmpty())<div class="wide"><table><thead><tr><th scope="col">Metric</th><th scope="col">Canary failed</th><th scope="col">Stable failed</th><th scope="col">Difference</th></tr></thead><tbody>
 @for(var metric : figures.metrics())
-<tr><td>${metric.name()}@if(!metric.decides()) <small>shown only</small>@endif</td><td class="number">${metric.canary().rate()} <div><small>of ${metric.canary().all()}</small></div></td><td class="number">${metric.stable().rate()} <div><small>of ${metric.stable().all()}</small></div></td><td class="number">${metric.difference()} <div><small>${metric.range()}</small></div></td></tr>
+<tr><td>@template.console.metricName(name = metric.name())@if(!metric.decides()) <small>shown only</small>@endif</td><td class="number">${metric.canary().rate()} <div><small>of ${metric.canary().all()}</small></div></td><td class="number">${metric.stable().rate()} <div><small>of ${metric.stable().all()}</small></div></td><td class="number">${metric.difference()} <div><small>${metric.range()}</small></div></td></tr>
 @endfor
 </tbody></table></div>@endif
 @if(!figures.chart().isEmpty())<figure>$unsafe{figures.chart()}<figcaption>Evidence of harm at each check: how rarely a harmless version would show as much</figcaption></figure>@endif

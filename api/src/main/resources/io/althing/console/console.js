@@ -112,7 +112,7 @@ async function show() {
     });
     name(answer.headers.get('Althing-Reader'), answer.headers.get('Althing-Reader-Roles'));
     if (answer.redirected) {
-      if (!still()) { location.href = answer.url; return; }
+      if (!still()) { location.href = answer.url + location.hash; return; }
       refusal = 'your sign-in has ended. Sign in again in another tab';
       throw new Error(refusal);
     }

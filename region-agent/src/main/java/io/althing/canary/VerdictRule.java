@@ -134,7 +134,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     }
 
     private String missing(List<String> open, boolean enough) {
-        String harm = "evidence of harm: 1 in " + evidence.peak().oneIn() + ", needs 1 in "
+        String harm = "highest evidence of harm: 1 in " + evidence.peak().oneIn() + ", needs 1 in "
                 + inverse(settings.alpha().rollback());
         String safety = open.isEmpty() ? "" : "; not yet shown to be within the margin: " + String.join(", ", open);
         String samples = enough
