@@ -183,7 +183,10 @@ public final class FeatureLevel {
     /** From this level on, a frozen region that already serves a rollout's version keeps its confirmed target. */
     public static final int KEPT_TARGETS = 34;
 
-    private static final int OF_BUILD = Math.max(KEPT_TARGETS, CommandRules.newest(Command.class));
+    /** From this level on, a second rollback without a version names the first one's version, also if that ended a newer canary. */
+    public static final int DISPLACED_CANARY = 35;
+
+    private static final int OF_BUILD = Math.max(DISPLACED_CANARY, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

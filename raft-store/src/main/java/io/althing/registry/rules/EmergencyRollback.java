@@ -75,7 +75,7 @@ final class EmergencyRollback {
                 .or(() -> reach.regions().isEmpty() && sent.isEmpty()
                         && !Unserved.named(context.state(), command, version)
                         && SegmentRollbacks.regions(context.state(), command, version).isEmpty()
-                                ? Optional.of(nowhere(context.state(), command, version, reach.stuck()))
+                                ? Optional.of(nowhere(context, command, version, reach.stuck()))
                                 : Optional.empty())
                 .or(() -> UnnamedVersion.afterAnother(context, command, version))
                 .orElseGet(() -> takenBack(context, command, version, reach));
@@ -141,8 +141,9 @@ final class EmergencyRollback {
     }
 
     /** Why there is nothing that the command could do. */
-    private static Outcome nowhere(RegistryState state, Command.RollbackModel command, VersionId version,
+    private static Outcome nowhere(DecisionContext context, Command.RollbackModel command, VersionId version,
             List<ServingTarget> stuck) {
+        RegistryState state = context.state();
         ModelName model = command.model();
         boolean exact = FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK;
         List<ServingTarget> serving = in(served(state, model), command.regions());
@@ -158,10 +159,12 @@ final class EmergencyRollback {
                     + WayBack.ifLifted(state, stuck, version) + WayBack.ifRestored(state, stuck, version));
         }
         if (Unserved.formerly(state, command, version).findAny().isPresent()) {
-            return DecisionContext.notNow("rolled-back-already",
-                    model + " " + version + " is already rolled back or stopped, but not quarantined" + late
-                            + ". To quarantine it: " + UnnamedVersion.naming(state, command, version.value())
-                            + another(state, command));
+            return UnnamedVersion.afterAnother(context, command, version)
+                    .filter(named -> context.follows(FeatureLevel.DISPLACED_CANARY))
+                    .orElseGet(() -> DecisionContext.notNow("rolled-back-already",
+                            model + " " + version + " is already rolled back or stopped, but not quarantined" + late
+                                    + ". To quarantine it: " + UnnamedVersion.naming(state, command, version.value())
+                                    + another(state, command)));
         }
         String where = command.regions().isEmpty() ? "everywhere" : "in " + RolloutEnd.names(command.regions());
         return DecisionContext.notNow("rolled-back-already", model + " " + version + " is already rolled back " + where
