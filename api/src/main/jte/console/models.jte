@@ -21,7 +21,7 @@
 <td data-label="Owner">${line.model().owner()}</td>
 <td>@if(line.served().isEmpty())<span class="empty">served nowhere</span>@endif
 @for(var each : line.served())<div>${each.target().region().value()}: ${each.words()}@if(!each.target().confirmed()) <span class="doubtful">not confirmed</span>@endif</div>@endfor</td>
-<td>@if(line.latest().isPresent())<a href="/console/rollouts/${line.latest().get().id().value()}">rollout of ${line.latest().get().version().value()}</a> <span class="state">${Words.of(line.latest().get().state())}</span>@endif</td>
+<td>@if(line.latest().isPresent())<a href="/console/rollouts/${line.latest().get().id().value()}">rollout of ${line.latest().get().version().value()}</a> <span class="state">${Words.of(line.latest().get().state())}</span>@if(line.quarantined().isPresent())<div class="bad">${line.quarantined().get().value()} is quarantined now</div>@endif@endif</td>
 <td class="note">@template.console.time(at = line.model().createdAt())</td></tr>
 @endfor
 </tbody></table></div>

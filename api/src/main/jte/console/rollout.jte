@@ -18,12 +18,12 @@
 <button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-ends="${page.onStart()}" data-required="${page.needsReason(action)}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
 @if(page.recall().isEmpty())<p class="note">Its version was renamed or deleted.</p>
-@elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().words(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>
+@elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().words(rollout.version())}${page.recall().get().instead(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>
 @elseif(page.reach() == RolloutPage.Reach.MAY_RETURN && page.recall().get().regions().isEmpty())<button type="button" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().quarantineWords(rollout.version())}" disabled="${!page.recall().get().allowed()}">Quarantine</button>@endif
 </div>
 @if(!page.exits().isEmpty())<details id="one-region"><summary>Take one region out</summary>
 @template.console.regionButtons(model = rollout.model().value(), buttons = page.exits())</details>@endif
-@if(page.recall().isPresent() && page.reach() != RolloutPage.Reach.SERVED)<p class="note">No region is to serve ${rollout.version().value()} now.@if(!page.recall().get().stopped()) To roll back what is served (${page.recall().get().servedNames()}), open <a href="/console/models/${rollout.model().value()}">the model's page</a>.@endif</p>@endif
+@if(page.recall().isPresent() && !page.recall().get().served().contains(rollout.version()))<p class="note">No region is to serve ${rollout.version().value()} now.@if(!page.recall().get().stopped()) To roll back what is served (${page.recall().get().servedNames()}), open <a href="/console/models/${rollout.model().value()}">the model's page</a>.@endif</p>@endif
 @for(String words : page.whoMay())<p class="note">${words}</p>@endfor
 @if(!page.whoMay().isEmpty())<p class="note">To act with another token, sign in with it. A cluster of <code>althing up</code> has one for each role in its <code>tokens.json</code>.</p>@endif
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>@template.console.journey(journey = page.journey())
@@ -36,7 +36,7 @@
 </section>
 @if(!page.figures().isEmpty())
 <section aria-labelledby="analyses"><h2 id="analyses">Analyses</h2>
-<p class="note">The share of users whom each version failed, by each metric. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. Below it is an approximate 95 % range, which allows for repeated checks. With few users or failures, the truth lies outside it more often. Verdicts use a sharper, one-sided test, so a step can pass while the range still exceeds its margin. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
+<p class="note">The share of users whom each version failed, by each metric. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. Below it is an approximate 95 % range, which allows for repeated checks. With few users or failures, the truth lies outside it more often. Verdicts use another test, so a step can pass while the range still exceeds its margin. That test gives each user a limited weight, so with few users its evidence lags behind even a large difference. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
 <div class="figures">
 @for(var figures : page.figures())
 <article><h3>${figures.region()} <small>${figures.verdict()}</small></h3><p class="waits">${figures.reason()}</p>
@@ -46,7 +46,7 @@
 <tr><td>@template.console.metricName(name = metric.name())@if(!metric.decides()) <small>shown only</small>@endif</td><td class="number">${metric.canary().rate()} <div><small>of ${metric.canary().all()}</small></div></td><td class="number">${metric.stable().rate()} <div><small>of ${metric.stable().all()}</small></div></td><td class="number">${metric.difference()} <div><small>${metric.range()}</small></div></td></tr>
 @endfor
 </tbody></table></div>@endif
-@if(!figures.chart().isEmpty())<figure>$unsafe{figures.chart()}<figcaption>Evidence of harm at each check: how rarely a harmless version would show as much</figcaption></figure>@endif
+@if(!figures.chart().isEmpty())<figure>$unsafe{figures.chart()}<figcaption>Evidence of harm at each check: a harmless version would show as much at most this often</figcaption></figure>@endif
 </article>
 @endfor
 </div></section>

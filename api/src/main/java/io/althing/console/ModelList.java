@@ -13,6 +13,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Sketching;
 import io.althing.registry.Table;
+import io.althing.registry.VersionId;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -41,8 +42,12 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
     /** A region's target, and its versions in words. */
     public record Serving(ServingTarget target, String words) {}
 
-    /** @param served the targets that name a version or may still be served */
-    public record Line(ModelEntry entry, List<Serving> served, Optional<Rollout> latest) {
+    /**
+     * @param served the targets that name a version or may still be served
+     * @param quarantined the version that was rolled out last, if it has been quarantined since
+     */
+    public record Line(ModelEntry entry, List<Serving> served, Optional<Rollout> latest,
+            Optional<VersionId> quarantined) {
         public Line {
             served = List.copyOf(served);
         }
@@ -149,7 +154,9 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
     /** A copy in which each model has its newest request as its latest rollout. Blocks. */
     ModelList with(LatestRequests requests) {
         return new ModelList(layout, search, regions,
-                lines.stream().map(line -> new Line(line.entry(), line.served(), line.latest().map(requests::after)))
+                lines.stream()
+                        .map(line -> new Line(line.entry(), line.served(), line.latest().map(requests::after),
+                                line.quarantined()))
                         .toList(),
                 next, fault);
     }
@@ -160,10 +167,11 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
 
     private static Line line(RegistryState state, ModelEntry entry) {
         String name = entry.model().name().value();
+        Optional<Rollout> last = state.get(Table.ACTIVE_ROLLOUTS, name).or(() -> state.get(Table.LATEST_ROLLOUTS, name))
+                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))
+                .filter(rollout -> RolloutList.belongs(rollout, entry.model()));
         return new Line(entry, state.all(Table.TARGETS, name + "/").stream().filter(ModelList::serves)
                 .map(target -> new Serving(target, CanaryWords.target(state, target))).toList(),
-                state.get(Table.ACTIVE_ROLLOUTS, name).or(() -> state.get(Table.LATEST_ROLLOUTS, name))
-                        .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))
-                        .filter(rollout -> RolloutList.belongs(rollout, entry.model())));
+                last, last.filter(rollout -> RolloutList.quarantine(state, rollout).isPresent()).map(Rollout::version));
     }
 }

@@ -195,14 +195,15 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         VersionId name = version.version().version();
         List<String> have = serving.stream().filter(place -> place.toBeReplaced().equals(Optional.of(name)))
                 .map(Place::target)
-                .filter(target -> target.stable().equals(Optional.of(name)))
                 .map(target -> target.region().value()).filter(regions.offered()::contains).toList();
         return open.stream().filter(rollout -> rollout.state().active())
-                .map(rollout -> "The rollout of " + rollout.version() + " has to end first. ").findFirst()
+                .map(rollout -> "The rollout of " + rollout.version() + " has to end before a new one of " + name
+                        + ". ")
+                .findFirst()
                 .orElse(regions.unserved().size() + have.size() == regions.offered().size()
                         ? ""
                         : "Regions try " + name + " as their policies say. ")
-                + (have.isEmpty() ? "" : name + " is already the stable version in " + String.join(", ", have) + ". ")
+                + (have.isEmpty() ? "" : name + " is already rolled out in " + String.join(", ", have) + ". ")
                 + (regions.unserved().isEmpty()
                         ? ""
                         : "A region that does not serve this model gives "

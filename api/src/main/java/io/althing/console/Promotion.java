@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * What a person's promotion of a rollout passes. With a reason it passes closed windows, so only a button that names them may send one.
  *
  * @param due the regions that wait for a person
-* @param early those that will after a timed pause; a promotion passes them only if it passes nothing else
+ * @param early those that will after a timed pause; a promotion passes them only if it passes nothing else
  * @param windows whether a region with steps to take has windows, which may close while a person reads the page
  * @param closed the regions whose windows are closed now
  * @param unproven those of {@code due} and {@code early} whose analysis has not passed the step
@@ -48,7 +48,7 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
                 if (part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
                         && Policies.waitsForPerson(policy, part.step())) {
                     (StepGates.pauseLeft(policy, part, now.agreedMillis()) <= 0 ? due : early).add(part.region());
-                    if (part.passed() < part.step()) {
+                    if (part.passed() < part.step() || StepGates.lacksProof(state, rollout.id(), part.region())) {
                         unproven.add(part.region());
                     }
                 }

@@ -198,7 +198,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                 .collect(Collectors.joining(" "));
     }
 
-    private static Optional<String> quarantine(RegistryState state, Rollout rollout) {
+    static Optional<String> quarantine(RegistryState state, Rollout rollout) {
         return Standing.SUCCEEDED.states.contains(rollout.state()) || rollout.state() == State.ABORTED
                 ? state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                         .flatMap(version -> Segments.quarantine(state, version))

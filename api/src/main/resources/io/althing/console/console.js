@@ -490,7 +490,7 @@ const followed = segments => segments ? ` These segments followed: ${segments.jo
 function takenBack(post, said, wanted, button) {
   const chosen = !wanted.version;
   const [, , , model, act] = post.split('/');
-  const {version, regions, remaining, segments, scope} = said;
+  const {version, regions, remaining, segments, scope, displaced = []} = said;
   const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
   const concerned = target => regions.includes(target.region) || leaves(target);
   if (act === 'stop') {
@@ -508,9 +508,10 @@ function takenBack(post, said, wanted, button) {
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
     + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT, or the stop for that region on the model's page` : '';
   const done = button.matches('.stop') ? `rolled back, and will not be served in ${regions.join(', ')}` : 'quarantined';
+  const ended = displaced.map(other => ` This also ends the rollout of ${other.version} in ${other.regions.join(', ')}; if you still want it, roll it out again.`).join('');
   return {
-    result: `${version} is ${done}.${followed(segments)}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
-    kept, remaining, stays: chosen || kept || segments, asked: mayStillServe(model, version, concerned, segments),
+    result: `${version} is ${done}.${followed(segments)}${ended}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
+    kept, remaining, stays: chosen || kept || segments || ended, asked: mayStillServe(model, version, concerned, segments),
   };
 }
 

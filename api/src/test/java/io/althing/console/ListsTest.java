@@ -325,4 +325,12 @@ class ListsTest {
         assertThat(page("/console/models")).doesNotContain(">eu-west</option>");
         assertThat(page("/console/rollouts")).contains(">eu-west</option>");
     }
+
+    @Test
+    void a_model_whose_last_rollout_succeeded_names_a_later_quarantine() {
+        assertThat(page("/console/models")).doesNotContain("quarantined");
+        region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"harm\"}");
+        region.as(Town.OPERATOR).post("/v1/models/digits/rollback", "{\"reason\": \"harm\", \"version\": \"v1\"}");
+        assertThat(page("/console/models")).contains("v1 is quarantined now");
+    }
 }

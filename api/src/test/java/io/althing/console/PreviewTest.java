@@ -231,7 +231,7 @@ class PreviewTest {
                 new Command.RollbackModel(DIGITS, Optional.of(Town.V2), Optional.empty(), List.of(Town.EU), "not yet"));
         ModelPage model = ModelPage.of(plain.state(), DIGITS, FRAME).orElseThrow();
         assertThat(model.trial(new VersionEntries(plain.state()).of(plain.stored(Town.V2))))
-                .contains("v2 is already the stable version in ap-south, us-east");
+                .contains("v2 is already rolled out in ap-south, us-east");
 
         RolloutId id = plain.rollout(Town.V2);
         plain.advance(id, Town.AP);
@@ -337,5 +337,35 @@ class PreviewTest {
         town.confirmAll();
         assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("Stop serving",
                 "canary v2, press \"Roll back\" beside");
+    }
+
+    @Test
+    void a_second_responder_hears_of_the_first_rollback_and_not_of_the_canary_that_it_ended() {
+        town.live(Town.V2);
+        town.advance(town.rollout(Town.V3), Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+        assertThat(town.refused(Town.OPERATOR, town.rollback(Optional.empty())).detail()).contains("v2 was rolled back")
+                .doesNotContain("quarantine");
+    }
+
+    @Test
+    void the_page_of_a_waiting_rollout_names_what_is_served() {
+        assertThat(Page.of("console/rollout.jte",
+                RolloutPage.of(town.state(), town.requests(Town.V2), FRAME).orElseThrow()))
+                .contains("what is served (v1), open the model", "what is served (v1), open <a");
+    }
+
+    @Test
+    void the_last_pause_warns_that_all_users_follow_unasked_while_proof_is_lacking() {
+        town.agrees(Papers.regionPolicy(Town.AP).withSteps(List.of(new RegionPolicy.Step.SetWeight(1_000),
+                new RegionPolicy.Step.Pause(Optional.empty()), new RegionPolicy.Step.SetWeight(10_000))));
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        town.passed(id, Town.AP, false);
+        assertThat(Page.of("console/rollout.jte", RolloutPage.of(town.state(), id, FRAME).orElseThrow()))
+                .contains("ap-south will go on unasked");
     }
 }

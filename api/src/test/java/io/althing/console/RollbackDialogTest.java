@@ -320,4 +320,13 @@ class RollbackDialogTest extends RollbackDialogSetUp {
         assertThat(browser.value(CONFIRM + ";" + mayLeave).asBoolean()).isFalse();
         browser.await(mayLeave);
     }
+
+    @Test
+    void a_rollback_names_the_rollout_of_a_fix_that_began_behind_its_dialog() throws Exception {
+        Moves.replace(region, Town.V2, Town.EU);
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
+        Moves.register(region, Town.V3);
+        Moves.rollOut(region, Town.V3, "[\"eu-west\"]", Town.EU, 0);
+        confirmUntil("ask.innerText.includes('This also ends the rollout of v3 in eu-west')");
+    }
 }

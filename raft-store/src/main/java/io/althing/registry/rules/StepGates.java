@@ -347,14 +347,22 @@ public final class StepGates {
             return wait("evidence", at + " waits for enough samples and no sign of harm"
                     + orLeave(state, place));
         }
-        boolean last = Policies.weightAt(place.policy(), nextStep(place)) == PolicyRules.FULL;
-        boolean judged = place.policy().analysis().metrics().stream().anyMatch(m -> m.mode() != MetricRule.Mode.DRY_RUN
-                && m.promoteWithin().isPresent());
-        if (last && judged && !part.promotable()) {
+        if (lacksProof(place)) {
             return wait("promote-evidence", at + " waits for evidence that harm is within its promote bounds"
                     + orLeave(state, place));
         }
         return lockstep(state, place);
+    }
+
+    /** Whether the region's next step gives all users the version, and harm is not yet shown to be within the promote bounds. */
+    public static boolean lacksProof(RegistryState state, RolloutId rollout, Region region) {
+        return RolloutSteps.place(state, rollout, region).filter(StepGates::lacksProof).isPresent();
+    }
+
+    private static boolean lacksProof(RolloutSteps.Place place) {
+        return Policies.weightAt(place.policy(), nextStep(place)) == PolicyRules.FULL && !place.part().promotable()
+                && place.policy().analysis().metrics().stream()
+                        .anyMatch(m -> m.mode() != MetricRule.Mode.DRY_RUN && m.promoteWithin().isPresent());
     }
 
     /** Where the barrier is lockstep, the region with the least traffic goes first. */
