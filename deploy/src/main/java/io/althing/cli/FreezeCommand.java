@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.cli.options.ClusterOptions;
+import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
@@ -74,11 +75,23 @@ final class FreezeCommand implements Callable<Integer> {
                 FreezeEnd.read(until.get(), ZonedDateTime.now(ZoneId.systemDefault())).toString());
         names(spec, "--regions", regions).forEach(body.withArray("regions")::add);
         names(spec, "--models", models).forEach(body.withArray("models")::add);
-        return cluster.print(
-                cluster.client("operator").connectedFirst()
-                        .need(ApiRequest.post(PATH, body).withKey(UUID.randomUUID().toString())),
+        ApiClient client = cluster.client("operator").connectedFirst();
+        JsonNode begun = client.need(ApiRequest.post(PATH, body).withKey(UUID.randomUUID().toString())).json();
+        int exit = cluster.print(begun,
                 (json, out) -> out
                         .println(line(json) + "\nto lift it earlier: althing unfreeze " + Views.text(json, "id")));
+        others(client, begun).forEach(other -> cluster.progress("this does not replace " + line(other)));
+        return exit;
+    }
+
+    /** None if they cannot be read: the new freeze holds all the same. */
+    private static List<JsonNode> others(ApiClient client, JsonNode begun) {
+        try {
+            return client.need(ApiRequest.get(PATH).briefly()).json().path("items").valueStream()
+                    .filter(other -> !other.path("id").equals(begun.path("id"))).toList();
+        } catch (UserError unread) {
+            return List.of();
+        }
     }
 
     /** An empty list, as from variables that are not set, would mean all. */

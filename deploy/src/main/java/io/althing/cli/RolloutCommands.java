@@ -183,10 +183,12 @@ final class RolloutCommands {
                         + "; `althing model history " + model + "` shows why");
             }
             out.println("revision " + Views.text(json.path("rollout"), "revision"));
-            json.path("waits").properties().stream()
-                    .filter(wait -> Views.text(wait.getValue(), "rule").endsWith("evidence"))
-                    .forEach(wait -> analysis(client, wait.getKey(), rollout)
-                            .ifPresent(reason -> out.println(wait.getKey() + "'s analysis: " + reason)));
+            out.flush();
+            json.path("parts").valueStream()
+                    .filter(part -> List.of("canary", "monitoring").contains(Views.text(part, "phase")))
+                    .map(part -> Views.text(part, "region"))
+                    .forEach(region -> analysis(client, region, rollout)
+                            .ifPresent(reason -> out.println(region + "'s analysis: " + reason)));
         });
     }
 

@@ -112,7 +112,7 @@ class AlthingTest extends AlthingSetUp {
     @Test
     void a_region_gets_two_seconds_to_tell_what_its_analysis_lacks() {
         us.answer("GET /v1/rollouts/" + ID, 200, """
-                {"rollout": {"id": "%s"}, "waits": {"eu-west": {"rule": "evidence"}}}""".formatted(ID));
+                {"rollout": {"id": "%s"}, "parts": [{"region": "eu-west", "phase": "canary"}]}""".formatted(ID));
         assertThat(run("rollout", "show", ID)).as(err.toString()).isEqualTo(ExitCode.OK);
         assertThat(eu.asked).extracting(FakeRegion.Asked::deadline).containsExactly("2000");
     }

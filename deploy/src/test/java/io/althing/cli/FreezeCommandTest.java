@@ -190,4 +190,12 @@ class FreezeCommandTest {
         assertThat(Cli.run(told, "freeze", "--list", "--token=secret", "--target=" + endpoints.getParent())).isZero();
         assertThat(told.toString()).contains("by olga: sale");
     }
+
+    @Test
+    void a_second_freeze_says_that_the_first_still_holds() {
+        region.answer("POST /v1/freezes", 201, FREEZE).answer("GET /v1/freezes", 200,
+                list(FREEZE, FREEZE.replace(ID, "FIRST")));
+        assertThat(run("freeze", "--until=3d", "--reason=sale")).isZero();
+        assertThat(told.toString()).containsOnlyOnce("does not replace").contains("does not replace freeze FIRST");
+    }
 }
