@@ -72,12 +72,19 @@ def _converted(value: Any) -> Any:
 def texts(values: Mapping[str, Any]) -> dict[str, str]:
     """Metrics and parameters, which the registry keeps as texts."""
     # a Series' own items() turns float32 into Python's floats
-    return {str(name): _text(value) for name, value in dict(values).items()}
+    return {str(name): _text(value) for name, value in _by_name(values).items()}
+
+
+def _by_name(values: Mapping[str, Any]) -> dict[str, Any]:
+    # dict() would take the columns of a Polars table with two rows for pairs
+    if hasattr(values, "to_dicts"):
+        raise InvalidInput("give a dict in place of the table, such as table.row(0, named=True)")
+    return dict(values)
 
 
 def metrics(values: Mapping[str, Any]) -> dict[str, str]:
     """With an array of one number as that number, since searches compare only numbers."""
-    found = texts({name: _single(_builtin(_element(value))) for name, value in dict(values).items()})
+    found = texts({name: _single(_builtin(_element(value))) for name, value in _by_name(values).items()})
     others = [name for name, text in found.items() if not _NUMBER.fullmatch(text)]
     if others:
         warnings.warn(f"searches cannot compare the metrics {others}; give one finite number for each", stacklevel=3)
