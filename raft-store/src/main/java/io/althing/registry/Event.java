@@ -184,7 +184,7 @@ public sealed interface Event {
         SLOWED,
         /** The region may go on without further evidence. */
         LET_GO,
-        /** The region has to pass its step again, and to report the finding again once the rollout goes on. */
+        /** The region has to pass its step again, and to report a signal again once the rollout goes on. */
         POSTPONED,
         /** A person decides whether the region goes on measuring: see {@link Question}. */
         ASKED

@@ -183,10 +183,10 @@ public final class FeatureLevel {
     /** From this level on, a frozen region that already serves a rollout's version keeps its confirmed target. */
     public static final int KEPT_TARGETS = 34;
 
-    /** From this level on, a second rollback without a version names the first one's version, also if that ended a newer canary. */
-    public static final int DISPLACED_CANARY = 35;
+    /** From this level on, a canary that breaks down after it has passed its step has to pass that again. */
+    public static final int LATE_BREAKDOWNS = 35;
 
-    private static final int OF_BUILD = Math.max(DISPLACED_CANARY, CommandRules.newest(Command.class));
+    private static final int OF_BUILD = Math.max(LATE_BREAKDOWNS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 
@@ -215,7 +215,17 @@ public final class FeatureLevel {
         if (command instanceof Command.DeleteAlias delete) {
             return delete.alias().level();
         }
+        if ((command instanceof Command.ReportFinding report && report.finding() == Finding.BREAKDOWN)
+                || (command instanceof Command.ProposeRegionPolicy proposal && namesBreakdown(proposal.policy()))) {
+            return LATE_BREAKDOWNS;
+        }
         return Math.max(ofLineage(command), hasOptionalInput(command) ? CATALOG : CommandRules.since(command));
+    }
+
+    /** Such a policy is refused, but an earlier build could not read it from the log. */
+    private static boolean namesBreakdown(RegionPolicy policy) {
+        return policy.signals().stream().anyMatch(rule -> rule.signal() == Finding.BREAKDOWN)
+                || policy.forModels().stream().anyMatch(FeatureLevel::namesBreakdown);
     }
 
     private static int ofLineage(Command command) {

@@ -19,11 +19,13 @@ public enum Finding {
     /** Earlier rollouts that began like this one failed. */
     EARLY_WARNING,
     /** Small losses in several metrics add up. */
-    RISK;
+    RISK,
+    /** The version fails for most users, although it has passed its step. No row keeps this, so it may be found again. */
+    BREAKDOWN;
 
     /** Whether it only hints at harm, so that the policy says what it does. */
     public boolean signal() {
-        return ordinal() >= DRIFT.ordinal();
+        return ordinal() >= DRIFT.ordinal() && this != BREAKDOWN;
     }
 
     /** As people write it. */

@@ -77,6 +77,9 @@ final class Findings {
                 case INCONCLUSIVE -> inconclusive(context, place, command, analysis.onInconclusive(), what);
                 case ROLLBACK -> leaves(context, place, command, what);
             };
+            case BREAKDOWN -> place.part().stepPassed()
+                    ? found(context, command, Event.FindingEffect.POSTPONED).accepted()
+                    : DecisionContext.notNow("not-at-step", command.region() + " has not passed its present step");
             case DRIFT, ANOMALY, EARLY_WARNING, RISK -> place.policy().signals().stream()
                     .filter(rule -> rule.signal() == command.finding()).findFirst()
                     .map(rule -> reaction(context, place, command, rule.reaction(), what))

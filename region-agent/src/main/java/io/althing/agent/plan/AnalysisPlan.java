@@ -13,6 +13,7 @@ import io.althing.registry.rules.RegionView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Judging canaries step by step, and saying so when a step is passed. */
 final class AnalysisPlan {
@@ -56,12 +57,24 @@ final class AnalysisPlan {
                 .map(state -> slowed(part, state) || part.extendedUntil().isPresent() ? state.extended() : state)
                 .map(state -> part.part().phase() == RegionRollout.Phase.MONITORING
                         ? monitored(now, part, state)
-                        : undecided(now, part, state).orElseGet(() -> passed(now, part, state)))
+                        : Stream.concat(brokenDown(now, part, state).stream(),
+                                undecided(now, part, state).orElseGet(() -> passed(now, part, state)).stream())
+                                .toList())
                 .orElseGet(() -> List.of(new AgentAction.StartAnalysis(part.rollout().model(), part.rollout().id(),
                         part.policy(), part.part().step(), part.part().weightBasisPoints(), part.part().lastCheck())));
     }
 
-    /** A pass cannot be taken back, so none is reported while the rollout is held up. */
+    /** A step may wait for days after its pass. A person's waiver may be the answer to this very breakdown, and stands unless a freeze puts it off. */
+    private static List<AgentAction> brokenDown(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
+        boolean waived = letGo(part) && !promotes(part.policy()) && part.frozen().isEmpty();
+        return part.part().stepPassed() && !waived && state.health().compareTo(AnalysisState.Health.SUSPECTED) >= 0
+                && (now.team().leads() || RollCallPlan.holdsUp(part, state))
+                        ? FindingPlan.tell(now, part, Finding.BREAKDOWN,
+                                "the version fails for most of its users, so the step has to pass again")
+                        : List.of();
+    }
+
+    /** Little takes a pass back, so none is reported while the rollout is held up. */
     private static List<AgentAction> passed(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean promotable = state.result() == AnalysisState.AnalysisResult.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());

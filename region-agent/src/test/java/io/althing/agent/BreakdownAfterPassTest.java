@@ -1,0 +1,92 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Command;
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A canary that begins to fail for its regular users while its passed step waits. */
+class BreakdownAfterPassTest extends UsersStory {
+    private static final String MANUAL = steps("{setWeight: 50}, {pause: {}}");
+
+    BreakdownAfterPassTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    private void under(String onInconclusive) {
+        policy(MANUAL, "interval: 1s, minSampleSize: 30, maxDuration: 30s, onInconclusive: " + onInconclusive,
+                "{name: error_rate, kind: rate, bad: increase, critical: true}");
+        users.regulars = 100;
+    }
+
+    private RolloutId passes() {
+        RolloutId id = rollsOutFor(6);
+        assertThat(world.part(id, AP).stepPassed()).isTrue();
+        return id;
+    }
+
+    private void promote(RolloutId id) {
+        assertThat(
+                world.asks(World.ADMIN, Optional.of(world.rollout(id).revision()), new Command.PromoteRollout(id, "")))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void the_end_of_a_freeze_promotes_it_only_once_it_answers_again(boolean atStandby) throws IOException {
+        under("pause");
+        Users affected = atStandby ? standby().users() : users;
+        affected.regulars = 100;
+        RolloutId id = passes();
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(8),
+                List.of(), List.of(), "weekend"));
+        promote(id);
+        affected.failing = 1;
+        world.passes(14_000);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+
+        affected.failing = 0;
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void each_breakdown_takes_the_pass_back_and_a_short_one_rolls_nothing_back() {
+        under("rollback");
+        RolloutId id = passes();
+        for (int i = 0; i < 2; i++) {
+            users.failing = 1;
+            world.until("withdrawn", () -> !world.part(id, AP).stepPassed());
+            users.failing = 0;
+            world.until("passed again", () -> world.part(id, AP).stepPassed());
+            world.passes(31_000);
+        }
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_person_is_asked_when_time_is_up_and_may_let_it_go_on() {
+        under("pause");
+        RolloutId id = passes();
+        users.failing = 1;
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        assertThat(world.rollout(id).why()).contains("the version failed for");
+
+        world.resumeWithoutEvidence(id);
+        world.passes(3_000);
+        promote(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+}
