@@ -183,7 +183,7 @@ public final class FeatureLevel {
     /** From this level on, a frozen region that already serves a rollout's version keeps its confirmed target. */
     public static final int KEPT_TARGETS = 34;
 
-    /** From this level on, a canary that breaks down after it has passed its step has to pass that again. */
+    /** From this level on, a canary that breaks down after it has passed its step has to pass that again, and frozen rollouts may queue. */
     public static final int LATE_BREAKDOWNS = 35;
 
     private static final int OF_BUILD = Math.max(LATE_BREAKDOWNS, CommandRules.newest(Command.class));

@@ -2,6 +2,7 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -17,11 +18,54 @@ class ManyRequestsTest {
         List<RolloutId> waiting = IntStream.range(0, 1000).mapToObj(this::request).toList();
         town.rollout(Town.V2);
 
-        RolloutId next = waiting.getFirst();
-        Outcome outcome = town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()),
-                new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, ""));
+        assertThat(approve(waiting.getFirst()).toString()).contains("too-many-rollouts");
+    }
 
-        assertThat(outcome.toString()).contains("too-many-rollouts");
+    @Test
+    void frozen_rollouts_hold_up_no_other_model_and_then_begin_one_after_the_other() {
+        List<RolloutId> frozen = List.of(request(1), request(2));
+        FreezeId freeze = freeze("a*");
+        frozen.forEach(this::approve);
+        RolloutId fix = town.rollout(Town.V2);
+        town.advance(fix, Town.AP);
+        town.does(Town.OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
+        assertThat(waits(frozen.getFirst())).contains("too-many-rollouts");
+
+        town.does(Town.OPERATOR, new Command.AbortRollout(fix, "enough"));
+        town.advance(frozen.getFirst(), Town.EU);
+        assertThat(waits(frozen.getFirst())).isEmpty();
+        assertThat(waits(frozen.getLast())).contains("too-many-rollouts");
+    }
+
+    @Test
+    void twenty_frozen_rollouts_wait_beyond_the_limit() {
+        List<RolloutId> requests = IntStream.range(0, 22).mapToObj(this::request).toList();
+        freeze("a*");
+        assertThat(requests.stream().map(this::approve).filter(Outcome.Accepted.class::isInstance)).hasSize(21);
+    }
+
+    @Test
+    void a_frozen_canary_keeps_its_place() {
+        RolloutId other = request(1);
+        town.advance(town.rollout(Town.V2), Town.AP);
+        freeze("digits");
+        assertThat(approve(other).toString()).contains("too-many-rollouts");
+    }
+
+    private FreezeId freeze(String models) {
+        var id = new FreezeId(town.ulid());
+        town.does(Town.OPERATOR,
+                new FreezeRollouts(id, Town.NOON.plusSeconds(86_400), List.of(), List.of(models), "sale"));
+        return id;
+    }
+
+    private Optional<String> waits(RolloutId id) {
+        return StepGates.next(town.state(), id, Town.AP, 0).map(StepGates.Wait::rule);
+    }
+
+    private Outcome approve(RolloutId id) {
+        return town.asks(Town.APPROVER, Optional.of(town.rollout(id).revision()),
+                new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
     }
 
     private RolloutId request(int number) {
@@ -32,7 +76,7 @@ class ManyRequestsTest {
                 like.lineage(), like.metrics()));
         Town.REGIONS
                 .forEach(region -> town.does(Town.node(region), new Command.ConfirmArtifacts(model, Town.V1, region)));
-        var id = new RolloutId("%026d".formatted(number));
+        var id = new RolloutId("1%025d".formatted(number));
         town.does(Town.OPERATOR, new Command.RequestRollout(id, model, Town.V1, List.of(), ""));
         return id;
     }

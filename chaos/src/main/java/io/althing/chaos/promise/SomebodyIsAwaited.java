@@ -88,6 +88,10 @@ final class SomebodyIsAwaited implements Promise {
         return switch (wait.get().rule()) {
             case "person" -> words.contains("althing rollout promote");
             case "open-rollback-vote" -> voting(moment.state(), rollout);
+            case "too-many-rollouts" ->
+                Rollout.current(moment.state()).filter(other -> !other.equals(rollout) && other.state().active())
+                        .anyMatch(other -> RolloutPolicies.parts(moment.state(), other).stream()
+                                .anyMatch(p -> p.step() >= 0));
             default -> REPORTS.contains(wait.get().rule()) && words.contains(part.region().value());
         };
     }

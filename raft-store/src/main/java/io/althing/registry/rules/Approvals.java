@@ -145,7 +145,7 @@ public final class Approvals {
             return story.accepted();
         }
         Optional<Outcome> full = context.follows(FeatureLevel.RULES)
-                ? RolloutRequests.tooMany(context)
+                ? RolloutLimit.tooMany(context)
                 : Optional.empty();
         return Succession.refusal(context, rollout).or(() -> full).orElseGet(() -> {
             start(story, context, rollout);

@@ -5,7 +5,6 @@ import io.althing.registry.Artifact;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
-import io.althing.registry.Freeze;
 import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelVersion;
@@ -28,9 +27,6 @@ import java.util.Set;
 
 /** Asking for a rollout. */
 final class RolloutRequests {
-    /** So many may run before any policies are agreed. Only first versions can then, and no agent analyses those. */
-    private static final int FIRST_VERSIONS = 100;
-
     private RolloutRequests() {}
 
     static Outcome request(DecisionContext context, Command.RequestRollout command) {
@@ -207,38 +203,7 @@ final class RolloutRequests {
             return Optional.of(DecisionContext.notNow("no-policy",
                     "the regions have not agreed on their first policies yet" + waiting(context)));
         }
-        return tooMany(context);
-    }
-
-    /** Why no further rollout may run now; those that wait for approval change nothing yet. */
-    static Optional<Outcome> tooMany(DecisionContext context) {
-        int read = context.follows(FeatureLevel.MANY_REQUESTS) ? Integer.MAX_VALUE : 1000;
-        long running = context.state().range(Table.ACTIVE_ROLLOUTS, "", Optional.empty(), read).stream()
-                .filter(row -> !context.follows(FeatureLevel.RULES)
-                        || context.state().get(Table.ROLLOUTS, row.value().rollout().value())
-                                .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).isEmpty())
-                .count();
-        long active = context.policyState().active();
-        int most = active == 0 && context.follows(FeatureLevel.FREEZES)
-                ? FIRST_VERSIONS
-                : Policies.global(context.state(), active).maxConcurrentRollouts();
-        String remedy = context.follows(FeatureLevel.FREEZES)
-                ? "; wait for one of `althing rollout list --active`, or raise maxConcurrentRollouts"
-                : "";
-        if (running >= most && context.follows(FeatureLevel.METRICS)
-                && !Freeze.active(context.state(), context.at().time()).isEmpty()) {
-            remedy += ". Frozen ones count until their freeze ends; to make room: althing rollout abort ID --reason TEXT"
-                    + (context.follows(FeatureLevel.PROMOTED_REGIONS)
-                            ? ". If regions have promoted it and should keep it, instead: althing rollback MODEL VERSION --regions "
-                                    + (context.follows(FeatureLevel.FROZEN_SILENCE)
-                                            ? "ALL_OTHERS --reason TEXT, and resume it if it is paused"
-                                            : "FROZEN --reason TEXT")
-                            : "");
-        }
-        return running < most
-                ? Optional.empty()
-                : Optional.of(DecisionContext.notNow("too-many-rollouts",
-                        running + " rollouts are in flight and global.yaml allows " + most + remedy));
+        return RolloutLimit.tooMany(context);
     }
 
     private static String waiting(DecisionContext context) {

@@ -112,7 +112,7 @@ public final class StepGates {
         if (place.part().phase() == RegionRollout.Phase.WAITING) {
             return others(state, place).or(() -> StartGates.hold(state, place.rollout(), place.part())
                     ? new StartGates(state, place, now.agreedMillis()).next()
-                    : Optional.empty());
+                    : Optional.empty()).or(() -> RolloutLimit.wait(state, place.rollout()));
         }
         return rolledBackByAgent(state, place).or(() -> step(state, place, now.agreedMillis()));
     }

@@ -1,0 +1,89 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Freeze;
+import io.althing.registry.Outcome;
+import io.althing.registry.PolicyState;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Table;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The global policy's {@code maxConcurrentRollouts}. */
+final class RolloutLimit {
+    /** So many may run before any policies are agreed. Only first versions can then, and no agent analyses those. */
+    private static final int FIRST_VERSIONS = 100;
+    /** So many rollouts may wait for a freeze beyond the limit. Every plan reads them, and a validation loads their versions. */
+    private static final int MOST_FROZEN = 20;
+
+    private RolloutLimit() {}
+
+    /** Why no further rollout may run now; those that wait for approval change nothing yet. */
+    static Optional<Outcome> tooMany(DecisionContext context) {
+        int read = context.follows(FeatureLevel.MANY_REQUESTS) ? Integer.MAX_VALUE : 1000;
+        long running = context.state().range(Table.ACTIVE_ROLLOUTS, "", Optional.empty(), read).stream()
+                .filter(row -> !context.follows(FeatureLevel.RULES)
+                        || context.state().get(Table.ROLLOUTS, row.value().rollout().value())
+                                .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).isEmpty())
+                .count() - (context.follows(FeatureLevel.LATE_BREAKDOWNS) ? frozenBeforeFirstStep(context) : 0);
+        int most = most(context.state());
+        String remedy = context.follows(FeatureLevel.FREEZES)
+                ? "; wait for one of `althing rollout list --active`, or raise maxConcurrentRollouts"
+                : "";
+        if (running >= most && context.follows(FeatureLevel.METRICS)
+                && !Freeze.active(context.state(), context.at().time()).isEmpty()) {
+            remedy += (context.follows(FeatureLevel.LATE_BREAKDOWNS)
+                    ? ". Frozen ones count, except for " + MOST_FROZEN + " that have taken no step"
+                    : ". Frozen ones count until their freeze ends")
+                    + "; to make room: althing rollout abort ID --reason TEXT"
+                    + (context.follows(FeatureLevel.PROMOTED_REGIONS)
+                            ? ". If regions have promoted it and should keep it, instead: althing rollback MODEL VERSION --regions "
+                                    + (context.follows(FeatureLevel.FROZEN_SILENCE)
+                                            ? "ALL_OTHERS --reason TEXT, and resume it if it is paused"
+                                            : "FROZEN --reason TEXT")
+                            : "");
+        }
+        return running < most
+                ? Optional.empty()
+                : Optional.of(DecisionContext.notNow("too-many-rollouts",
+                        running + " rollouts are in flight and global.yaml allows " + most + remedy));
+    }
+
+    /** More rollouts than the limit may be due when a freeze ends, so a rollout's first step waits for room. */
+    static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout) {
+        if (FeatureLevel.agreed(state) < FeatureLevel.LATE_BREAKDOWNS || begun(state, rollout)) {
+            return Optional.empty();
+        }
+        long running = approved(state).filter(other -> begun(state, other)).count();
+        return running < most(state)
+                ? Optional.empty()
+                : StepGates.wait("too-many-rollouts",
+                        "waits for one of `althing rollout list --active` to end, since maxConcurrentRollouts is "
+                                + most(state));
+    }
+
+    private static long frozenBeforeFirstStep(DecisionContext context) {
+        RegistryState state = context.state();
+        return approved(state).filter(rollout -> !begun(state, rollout) && Rollbacks.parts(state, rollout).stream()
+                .anyMatch(part -> Freezes.holding(state, rollout, part, context.at().time()).isPresent()))
+                .limit(MOST_FROZEN).count();
+    }
+
+    private static Stream<Rollout> approved(RegistryState state) {
+        return state.all(Table.ACTIVE_ROLLOUTS, "").stream()
+                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()).stream())
+                .filter(rollout -> rollout.state() != Rollout.State.AWAITING_APPROVAL);
+    }
+
+    private static boolean begun(RegistryState state, Rollout rollout) {
+        return Rollbacks.parts(state, rollout).stream().anyMatch(part -> part.step() >= 0);
+    }
+
+    private static int most(RegistryState state) {
+        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        return active == 0 && FeatureLevel.agreed(state) >= FeatureLevel.FREEZES
+                ? FIRST_VERSIONS
+                : Policies.global(state, active).maxConcurrentRollouts();
+    }
+}
