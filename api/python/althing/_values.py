@@ -79,6 +79,8 @@ def _by_name(values: Mapping[str, Any]) -> dict[str, Any]:
     # dict() would take the columns of a Polars table with two rows for pairs
     if hasattr(values, "to_dicts"):
         raise InvalidInput("give a dict in place of the table, such as table.row(0, named=True)")
+    if isinstance(values, (list, tuple)) and any(isinstance(each, Mapping) for each in values):
+        raise InvalidInput("give one dict in place of the list of dicts")
     return dict(values)
 
 

@@ -239,6 +239,10 @@ class ClientTest(unittest.TestCase):
 
         self.assertWarnsRegex(UserWarning, "set_index", _labels._items, Series({0: 1}))
 
+    def test_rows_are_not_taken_for_pairs_of_name_and_value(self):
+        for rows in ([{"acc": 0.9, "f1": 0.8}], SimpleNamespace(to_dicts=list)):
+            self.assertRaises(althing.InvalidInput, _values.metrics, rows)
+
     def test_a_start_names_the_freeze_that_holds_it(self):
         with self.assertWarnsRegex(UserWarning, "frozen for the sale"):
             self.client_of(self.proxy(Frozen)).start_rollout("pay", "v2", regions=["us-east"])
