@@ -263,7 +263,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 ? Optional.empty()
                 : Optional.of(new Need(rollout.model() + " " + rollout.version() + " waits in " + regions
                         + " until a person ends the pause"
-                        + (unproven.isEmpty() ? "" : "; the analysis has not passed this step in " + unproven),
+                        + (unproven.isEmpty() ? "" : "; the analysis still lacks evidence in " + unproven),
                         "/console/rollouts/" + rollout.id()));
     }
 

@@ -82,7 +82,7 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
         List<Region> ended = due.isEmpty() && !opensWindows(action) ? early : due;
         return Stream.of(sentence(ended, "no longer wait for a person at this step; timed pauses stay."),
                 sentence(ended.stream().filter(unproven::contains).toList(),
-                        "go on unasked once the analysis passes this step, which it has not yet."),
+                        "go on unasked once the analysis has enough evidence, which it has not yet; under onInconclusive: promote, also without it after maxDuration."),
                 sentence(ended.equals(early) ? List.of() : early, "still wait for a person after a timed pause."),
                 sentence(closed,
                         opensWindows(action)

@@ -275,7 +275,10 @@ public record Postmortem(Rollout rollout, boolean ended, List<String> summary, O
                 .map(metric -> new Metric(metric.name(), metric.kind(), metric.canary(), metric.stable())).toList();
         // a region keeps the word that it began with until something else is said of it
         String why = part.phase() != RegionRollout.Phase.WAITING && part.why().equals("waiting") ? "" : part.why();
-        return new Part(region, Words.phase(rows.rollout(), part), why,
+        boolean lingers = part.phase() == RegionRollout.Phase.ROLLED_BACK
+                && periods.stream().anyMatch(period -> period.region().equals(region) && period.to().isEmpty());
+        return new Part(region, Words.phase(rows.rollout(), part),
+                why + (lingers ? "; by its last report it still serves " + rows.rollout().version() : ""),
                 Exposure.of(periods.stream().filter(period -> period.region().equals(region)).toList(), now), metrics,
                 rows.votes().stream().filter(vote -> vote.region().equals(region)).findFirst()
                         .map(vote -> new Voted(vote.choice(), vote.basis())));

@@ -490,7 +490,7 @@ const followed = segments => segments ? ` These segments followed: ${segments.jo
 function takenBack(post, said, wanted, button) {
   const chosen = !wanted.version;
   const [, , , model, act] = post.split('/');
-  const {version, regions, remaining, segments, scope, displaced = []} = said;
+  const {version, regions, remaining, segments, scope, displaced = [], unchanged = regions} = said;
   const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);
   const concerned = target => regions.includes(target.region) || leaves(target);
   if (act === 'stop') {
@@ -507,11 +507,13 @@ function takenBack(post, said, wanted, button) {
   if (act !== 'rollback') return undefined;
   const kept = remaining.length ? `It is still served in ${remaining.join(', ')}, for want of another good version. Roll one out, or serve nothing there: `
     + `althing model stop ${model} --regions ${remaining.join(',')} --reason TEXT, or the stop for that region on the model's page` : '';
-  const done = button.matches('.stop') ? `rolled back, and will not be served in ${regions.join(', ')}` : 'quarantined';
+  // a version may have come back behind the dialog of its quarantine
+  const moved = button.matches('.stop') ? '' : regions.filter(region => !unchanged.includes(region)).join(', ');
+  const done = moved ? `quarantined, and rolled back in ${moved}, where it was served` : button.matches('.stop') ? `rolled back, and will not be served in ${regions.join(', ')}` : 'quarantined';
   const ended = displaced.map(other => ` This also ends the rollout of ${other.version} in ${other.regions.join(', ')}; if you still want it, roll it out again.`).join('');
   return {
     result: `${version} is ${done}.${followed(segments)}${ended}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
-    kept, remaining, stays: chosen || kept || segments || ended, asked: mayStillServe(model, version, concerned, segments),
+    kept, remaining, stays: chosen || kept || segments || ended || moved, asked: mayStillServe(model, version, concerned, segments),
   };
 }
 
@@ -637,7 +639,7 @@ document.addEventListener('click', async event => {
   if (button?.dataset.post) ask(button);
   // the first click of a double click may have raised a question that nobody has read yet
   if (button?.id === 'ask-ok' && event.detail > 1) event.preventDefault();
-  if (button?.id === 'ask-cancel') dialog.close();
+  if (button?.id === 'ask-cancel' && event.detail < 2) dialog.close();
   if (button && 'signOut' in button.dataset) signOut(button);
   if (button?.dataset.verify) {
     content.dataset.still = 'yes';

@@ -356,7 +356,7 @@ class OverviewTest extends OverviewSetUp {
         assertThat(needs()).isEmpty();
         town.advance(id, Town.AP);
         town.confirmAll();
-        assertThat(needs()).singleElement().asString().contains("the analysis has not passed this step in ap-south");
+        assertThat(needs()).singleElement().asString().contains("the analysis still lacks evidence in ap-south");
         town.passed(id, Town.AP, true);
         assertThat(needs()).containsExactly("digits v2 waits in ap-south until a person ends the pause");
     }
