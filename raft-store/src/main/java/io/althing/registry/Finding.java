@@ -20,7 +20,7 @@ public enum Finding {
     EARLY_WARNING,
     /** Small losses in several metrics add up. */
     RISK,
-    /** The version fails for most users, although it has passed its step. No row keeps this, so it may be found again. */
+    /** The version fails for most users, since its step passed or a person was asked. No row keeps this, so it may be found again. */
     BREAKDOWN;
 
     /** Whether it only hints at harm, so that the policy says what it does. */

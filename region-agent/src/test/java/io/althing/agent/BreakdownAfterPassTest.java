@@ -89,4 +89,40 @@ class BreakdownAfterPassTest extends UsersStory {
         promote(id);
         world.until("promoted", () -> world.serves(AP, V2));
     }
+
+    @Test
+    void a_waiver_does_not_cover_a_breakdown_that_began_after_the_question() {
+        policy(QUARTER, BRISK, ERRORS);
+        users.regulars = 100;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("too few users", () -> world.state(id) == Rollout.State.PAUSED);
+        users.failing = 1;
+        world.passes(4_000);
+        assertThat(world.rollout(id).why()).contains("breakdown");
+
+        world.resumeWithoutEvidence(id);
+        world.passes(3_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+        assertThat(world.rollout(id).why()).contains("the version failed for");
+
+        world.resumeWithoutEvidence(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_peak_of_load_rolls_nothing_back_while_a_freeze_keeps_a_lost_pass_from_returning() {
+        under("rollback");
+        RolloutId id = passes();
+        world.passes(31_000);
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(30),
+                List.of(), List.of(), "weekend"));
+        users.failing = 1;
+        world.until("withdrawn", () -> !world.part(id, AP).stepPassed());
+        users.failing = 0;
+        world.passes(4_000);
+        users.turnedAway = 0.5;
+        world.passes(2_000);
+        users.turnedAway = 0;
+        world.until("passed again", () -> world.part(id, AP).stepPassed());
+    }
 }

@@ -77,15 +77,25 @@ final class Findings {
                 case INCONCLUSIVE -> inconclusive(context, place, command, analysis.onInconclusive(), what);
                 case ROLLBACK -> leaves(context, place, command, what);
             };
-            case BREAKDOWN -> place.part().stepPassed()
-                    ? found(context, command, Event.FindingEffect.POSTPONED).accepted()
-                    : DecisionContext.notNow("not-at-step", command.region() + " has not passed its present step");
+            case BREAKDOWN -> breakdown(context, place, command, what);
             case DRIFT, ANOMALY, EARLY_WARNING, RISK -> place.policy().signals().stream()
                     .filter(rule -> rule.signal() == command.finding()).findFirst()
                     .map(rule -> reaction(context, place, command, rule.reaction(), what))
                     .orElseGet(() -> DecisionContext.notNow("no-reaction", command.region()
                             + "'s policy has no reaction to " + command.finding()));
         };
+    }
+
+    /** A breakdown outdates the step's pass, and a question that a person has yet to answer. */
+    private static Outcome breakdown(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+            String what) {
+        if (place.rollout().state() == Rollout.State.PAUSED && place.part().phase() == RegionRollout.Phase.CANARY
+                && Questions.asks(context.state(), place.part())) {
+            return postpone(context, command, what);
+        }
+        return place.part().stepPassed()
+                ? found(context, command, Event.FindingEffect.POSTPONED).accepted()
+                : DecisionContext.notNow("not-at-step", command.region() + " has not passed its present step");
     }
 
     private static PendingEvents found(DecisionContext context, Command.ReportFinding command,

@@ -68,7 +68,7 @@ public final class Questions {
                 .filter(place -> asks(state, place.part()) || measuring(state, place, at));
     }
 
-    private static boolean asks(RegistryState state, RegionRollout part) {
+    static boolean asks(RegistryState state, RegionRollout part) {
         return of(state, part).filter(question -> question.measuresUntil().isEmpty()).isPresent();
     }
 
@@ -101,6 +101,12 @@ public final class Questions {
         String key = Table.key(event.rollout(), event.region());
         draft.get(Table.REGION_ROLLOUTS, key).ifPresent(part -> draft.put(Table.QUESTIONS, key,
                 new Question(event.rollout(), event.region(), part.step(), event.finding(), Optional.empty())));
+    }
+
+    static void outdated(Draft draft, Event.FindingReported event) {
+        String key = Table.key(event.rollout(), event.region());
+        draft.get(Table.QUESTIONS, key).filter(question -> question.measuresUntil().isEmpty())
+                .ifPresent(open -> draft.delete(Table.QUESTIONS, key));
     }
 
     static void extended(Draft draft, Event.AnalysisExtended event) {

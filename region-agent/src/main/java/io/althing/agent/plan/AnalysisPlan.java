@@ -6,6 +6,7 @@ import io.althing.registry.Finding;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.Rollout;
 import io.althing.registry.Signature;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.Policies;
@@ -67,11 +68,21 @@ final class AnalysisPlan {
     /** A step may wait for days after its pass. A person's waiver may be the answer to this very breakdown, and stands unless a freeze puts it off. */
     private static List<AgentAction> brokenDown(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean waived = letGo(part) && !promotes(part.policy()) && part.frozen().isEmpty();
-        return part.part().stepPassed() && !waived && state.health().compareTo(AnalysisState.Health.SUSPECTED) >= 0
+        return ((part.part().stepPassed() && !waived) || askedSomethingElse(part))
+                && state.health().compareTo(AnalysisState.Health.SUSPECTED) >= 0
                 && (now.team().leads() || RollCallPlan.holdsUp(part, state))
                         ? FindingPlan.tell(now, part, Finding.BREAKDOWN,
-                                "the version fails for most of its users, so the step has to pass again")
+                                "the version fails for most of its users, so the step cannot pass")
                         : List.of();
+    }
+
+    /** Whether the region's open question tells a person nothing of failing users. The registry keeps only its words. */
+    private static boolean askedSomethingElse(RegionView.Part part) {
+        String why = part.rollout().why();
+        return part.rollout().state() == Rollout.State.PAUSED && why.startsWith(part.part().region() + ": ")
+                && why.contains("--without-evidence")
+                && Stream.of("the version failed for", "found it busy", part.part().region() + ": " + Finding.BREAKDOWN)
+                        .noneMatch(why::contains);
     }
 
     /** Little takes a pass back, so none is reported while the rollout is held up. */
@@ -147,6 +158,8 @@ final class AnalysisPlan {
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
         boolean waits = (!noData && ((silent && !lacks) || state.idle()))
                 || state.health() == AnalysisState.Health.SUSPECTED
+                // a step that has lost its pass cannot get it back while the rollout is held up
+                || (now.held(part.rollout()) && decided(part) && state.health() != AnalysisState.Health.BROKEN_DOWN)
                 || (promotes(part.policy()) && FindingPlan.untold(part, state));
         return !over || !speaks || waits
                 ? Optional.empty()
