@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -44,9 +45,10 @@ final class Reader<R> {
     record Sources(NodeView view, AppliedIndex applied, BooleanSupplier membershipStable, Executor results,
             LongSupplier nanos) {}
 
-    Reader(Node node, Proposer<R> proposer, Sources from) {
+    /** @param barrier writes an empty entry within the given time */
+    Reader(Node node, Function<Duration, CompletableFuture<Outcome.Applied<R>>> barrier, Sources from) {
         this.node = node;
-        this.barriers = new Barriers<>(() -> proposer.propose(NO_CONTEXT, true, MOST_BARRIER));
+        this.barriers = new Barriers<>(() -> barrier.apply(MOST_BARRIER));
         this.from = from;
     }
 
@@ -94,8 +96,12 @@ final class Reader<R> {
             node.readIndex(NO_CONTEXT, new ReadIndexClosure(Math.max(1, leftMillis / 4)) {
                 @Override
                 public void run(com.alipay.sofa.jraft.Status status, long index, byte[] context) {
-                    from.results.execute(
-                            () -> answered(reads, status.isOk() ? Optional.of(index) : Optional.empty(), quorumTries));
+                    try {
+                        from.results.execute(() -> answered(reads,
+                                status.isOk() ? Optional.of(index) : Optional.empty(), quorumTries));
+                    } catch (RejectedExecutionException e) {
+                        stopping(reads, e);
+                    }
                 }
             });
         } catch (IllegalStateException e) {

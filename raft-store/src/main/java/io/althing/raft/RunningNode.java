@@ -228,7 +228,7 @@ final class RunningNode<R> {
         Appender<R> appender = new Appender<>(node, view, clock, task -> later(GroupCommit.MOST_WAITED, task));
         Proposer<R> proposer = new Proposer<>(node, appender, asking, codec,
                 new Proposer.Pulse(view, System::nanoTime, this::tickLater));
-        Reader<R> reader = new Reader<>(node, proposer,
+        Reader<R> reader = new Reader<>(node, within -> proposer.propose(new byte[0], true, within),
                 new Reader.Sources(view, applied, storage::membershipStable, executors.results(), System::nanoTime));
         raft.set(new Raft<>(node, appender, proposer, reader, new MembershipChanges(node, identities, asking,
                 new BuildLevels(identities, asking, machine::levels), () -> {
