@@ -6,6 +6,6 @@
 <div class="journey">
 <h3>${part.region().value()} <small>${part.phase()}@if(part.share() > 0) · ${Words.share(part.share())}@endif</small></h3>
 <ol class="steps">@for(var step : part.steps())<li class="${step.state()}" aria-current="${step.state().equals("now") ? "step" : null}">${step.words()}@if(!step.pause().isEmpty())<small>${step.pause()}</small>@endif</li>@endfor</ol>
-@if(!part.waits().isEmpty())<p class="waits">@template.console.sentence(words = part.waits())</p>@endif
+@if(!part.waits().isEmpty())<p class="waits">@template.console.sentence(words = journey.waits(part))</p>@endif
 </div>
 @endfor

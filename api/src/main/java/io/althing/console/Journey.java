@@ -55,6 +55,14 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                         .map(part -> part(state, rollout, part, now)).toList());
     }
 
+    /** What the region waits for. The reason of a pause is long, and the same for all regions. */
+    public String waits(Part part) {
+        return parts.stream()
+                .filter(any -> rollout.state() == Rollout.State.PAUSED && part.waits().contains(rollout.why()))
+                .filter(other -> other.waits().equals(part.waits())).findFirst().filter(first -> !first.equals(part))
+                .map(first -> "paused, like " + first.region()).orElse(part.waits());
+    }
+
     private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
         RegionPolicy policy = ModelPolicies.of(state, rollout, part);
         String waits = part.open() || part.phase() == RegionRollout.Phase.MONITORING

@@ -170,6 +170,12 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         && (recall.stopped() || entry.stages().overall() == Stage.ROLLED_BACK)));
     }
 
+    /** Whether only regions outside the reader's roles have the version. */
+    public boolean beyondRoles(VersionId version) {
+        return !recall.regions().isEmpty() && serving.stream().filter(place -> place.words(version).isPresent())
+                .noneMatch(place -> recall.regions().contains(place.target().region()));
+    }
+
     /** Whether any region is to serve a version. */
     public boolean isServed() {
         return serving.stream()

@@ -137,11 +137,12 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 + effects.getOrDefault(Optional.of(version), " As of now, no region is to serve it.");
     }
 
-    /** Names what regions serve, unless the version is among that. */
-    public String instead(VersionId version) {
+    /** Like {@link #words(VersionId)}, and names what regions serve, unless the version is among that. */
+    public String wordsElsewhere(VersionId version) {
         return stopped() || served.contains(version)
-                ? ""
-                : " To roll back what is served (" + servedNames() + "), open the model's page.";
+                ? words(version)
+                : words(version).replaceFirst("\\.?$", ".") + " To roll back what is served (" + servedNames()
+                        + "), open the model's page.";
     }
 
     /** What a person is told who is about to roll back a version that no region serves. */

@@ -194,7 +194,7 @@ async function renewPreview({post, body}, request) {
   what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
 }
 
-function ask(button) {
+function ask(button, reason = '') {
   pressed = button;
   sent = {};
   renewPreview(button.dataset, sent);
@@ -206,7 +206,7 @@ function ask(button) {
   dialog.querySelector('#ask-cancel').textContent = 'Cancel';
   dialog.querySelector('#ask-fault').textContent = '';
   const words = dialog.querySelector('#ask-words');
-  words.value = '';
+  words.value = reason;
   words.hidden = words.labels[0].hidden = !button.dataset.field;
   words.required = 'required' in button.dataset;
   offerRegions(button.dataset);
@@ -636,7 +636,7 @@ async function signOut(button) {
 
 document.addEventListener('click', async event => {
   const button = event.target.closest('button');
-  if (button?.dataset.post) ask(button);
+  if (button?.dataset.post) ask(button, dialog.contains(button) ? dialog.querySelector('#ask-words').value : '');
   // the first click of a double click may have raised a question that nobody has read yet
   if (button?.id === 'ask-ok' && event.detail > 1) event.preventDefault();
   if (button?.id === 'ask-cancel' && event.detail < 2) dialog.close();

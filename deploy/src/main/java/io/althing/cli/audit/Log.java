@@ -101,7 +101,7 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
                         name + ": no checkpoint yet, so nothing can be verified. The first"
                                 + " comes about a second after the first entry, once "
                                 + policy.flatMap(Log::quorum).orElse("enough witnesses")
-                                + " cosign it: ask again then");
+                                + " cosign it: ask again then. If none comes, `althing status` names nodes that are down or differ");
     }
 
     private static Optional<String> quorum(TrustPolicy policy) {
