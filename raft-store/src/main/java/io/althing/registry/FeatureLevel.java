@@ -183,10 +183,10 @@ public final class FeatureLevel {
     /** From this level on, a frozen region that already serves a rollout's version keeps its confirmed target. */
     public static final int KEPT_TARGETS = 34;
 
-    /** From this level on, a canary that breaks down after it has passed its step has to pass that again, and frozen rollouts may queue. */
-    public static final int LATE_BREAKDOWNS = 35;
+    /** From this level on, a step that is blocked after its pass has to pass again, a silent region takes no further step, and frozen rollouts may queue. */
+    public static final int SETBACKS = 35;
 
-    private static final int OF_BUILD = Math.max(LATE_BREAKDOWNS, CommandRules.newest(Command.class));
+    private static final int OF_BUILD = Math.max(SETBACKS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 
@@ -215,17 +215,17 @@ public final class FeatureLevel {
         if (command instanceof Command.DeleteAlias delete) {
             return delete.alias().level();
         }
-        if ((command instanceof Command.ReportFinding report && report.finding() == Finding.BREAKDOWN)
-                || (command instanceof Command.ProposeRegionPolicy proposal && namesBreakdown(proposal.policy()))) {
-            return LATE_BREAKDOWNS;
+        if ((command instanceof Command.ReportFinding report && report.finding() == Finding.SETBACK)
+                || (command instanceof Command.ProposeRegionPolicy proposal && namesSetback(proposal.policy()))) {
+            return SETBACKS;
         }
         return Math.max(ofLineage(command), hasOptionalInput(command) ? CATALOG : CommandRules.since(command));
     }
 
     /** Such a policy is refused, but an earlier build could not read it from the log. */
-    private static boolean namesBreakdown(RegionPolicy policy) {
-        return policy.signals().stream().anyMatch(rule -> rule.signal() == Finding.BREAKDOWN)
-                || policy.forModels().stream().anyMatch(FeatureLevel::namesBreakdown);
+    private static boolean namesSetback(RegionPolicy policy) {
+        return policy.signals().stream().anyMatch(rule -> rule.signal() == Finding.SETBACK)
+                || policy.forModels().stream().anyMatch(FeatureLevel::namesSetback);
     }
 
     private static int ofLineage(Command command) {

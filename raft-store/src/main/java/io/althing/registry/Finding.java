@@ -20,12 +20,12 @@ public enum Finding {
     EARLY_WARNING,
     /** Small losses in several metrics add up. */
     RISK,
-    /** The version fails for most users, since its step passed or a person was asked. No row keeps this, so it may be found again. */
-    BREAKDOWN;
+    /** Something blocks the step that did not when it passed, or when a person was asked. No row keeps this, so it may be found again. */
+    SETBACK;
 
     /** Whether it only hints at harm, so that the policy says what it does. */
     public boolean signal() {
-        return ordinal() >= DRIFT.ordinal() && this != BREAKDOWN;
+        return ordinal() >= DRIFT.ordinal() && this != SETBACK;
     }
 
     /** As people write it. */

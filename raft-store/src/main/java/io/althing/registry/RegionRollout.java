@@ -114,6 +114,11 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
         return phase == Phase.CANARY && passed >= step;
     }
 
+    /** Whether the region may be promoted although its analysis once ran out of time. */
+    public boolean excused() {
+        return promotable && (findings.contains(Finding.INCONCLUSIVE) || findings.contains(Finding.NO_DATA));
+    }
+
     /** The region has to pass its step again. */
     public RegionRollout unpassed(long index) {
         return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, step - 1, lifted,

@@ -183,4 +183,15 @@ class RegionStoryTest {
         assertThat(town.stored(Town.V2).quarantine()).isPresent();
         assertThat(town.target(Town.AP).words()).isEqualTo("v1");
     }
+
+    @Test
+    void a_region_that_falls_silent_after_its_pass_takes_its_next_step_once_it_is_heard_from() {
+        RolloutId id = canary();
+        town.passed(id, Town.AP, true);
+        town.passes(15_000);
+        assertThat(town.waits(id, Town.AP)).isEqualTo("silent");
+
+        town.does(Town.agent(Town.AP), new Command.SendHeartbeat(Town.AP));
+        assertThat(StepGates.next(town.state(), id, Town.AP, 1_000_000)).isEmpty();
+    }
 }

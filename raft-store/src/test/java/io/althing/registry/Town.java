@@ -221,6 +221,9 @@ public final class Town {
 
     /** Takes the region's next step, which must be open. */
     public List<Event> advance(RolloutId rollout, Region region) {
+        if (waits(rollout, region).equals("silent")) {
+            does(agent(region), new Command.SendHeartbeat(region));
+        }
         int step = StepGates.nextStep(state, rollout, region).orElseThrow();
         return does(CONTROLLER, new Command.AdvanceRegion(rollout, region, step));
     }

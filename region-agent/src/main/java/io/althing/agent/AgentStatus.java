@@ -75,8 +75,9 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
      * One metric so far.
      *
      * @param effect the difference between the arms; empty until both were seen
+     * @param failed whether its harm is proven; that takes fewer users than a narrow interval
      */
-    public record Metric(MetricRule rule, MetricCounts counts, Optional<Effect> effect) {}
+    public record Metric(MetricRule rule, MetricCounts counts, Optional<Effect> effect, boolean failed) {}
 
     /** One check: evidence of harm, the bound it is held against, and the evidence of safety, in nats. */
     public record Point(long check, double logRollback, double bound, double logPromote) {}

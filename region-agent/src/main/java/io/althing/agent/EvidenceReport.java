@@ -57,7 +57,8 @@ final class EvidenceReport {
                 .filter(rule -> rule.name().equals(counts.metric()))
                 .map(rule -> new AgentStatus.Metric(rule, ofStep.stream()
                         .filter(step -> rule.kind() == MetricRule.Kind.QUANTILE && step.metric().equals(rule.name()))
-                        .findFirst().orElse(counts), check.evidence().of(rule.name()).effect())))
+                        .findFirst().orElse(counts), check.evidence().of(rule.name()).effect(),
+                        check.verdict() instanceof Verdict.Rollback harm && harm.metric().equals(rule.name()))))
                 .toList();
     }
 

@@ -161,6 +161,11 @@ final class Hindrances {
                 .or(breakdown::found).or(this::silence);
     }
 
+    /** Whether the agent lacks numbers, as after its restart, and knows of no overload. That says nothing of the canary. */
+    boolean blind(Check.Totals totals) {
+        return (!counted || lostUsers(totals).isPresent()) && !room.many() && !excused.many();
+    }
+
     private Optional<String> silence() {
         return Optional.of(SILENCE).filter(why -> failures.isPresent() && health() == AnalysisState.Health.SILENT);
     }

@@ -19,18 +19,11 @@ final class MetricWords {
 
     private MetricWords() {}
 
-    /**
-     * What each metric shows and how sure that is, then what else was seen; as many as fit after the caveat.
-     *
-     * @param failed the metric whose harm is proven; that takes fewer users than a narrow interval
-     */
-    static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> failed,
-            Optional<String> more) {
+    /** What each metric shows and how sure that is, then what else was seen; as many as fit after the caveat. */
+    static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
                 .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)
-                        + (Signals.unsettled(metric) && !failed.equals(Optional.of(metric.rule().name()))
-                                ? ", too few users to tell"
-                                : "")));
+                        + (Signals.unsettled(metric) ? ", too few users to tell" : "")));
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));

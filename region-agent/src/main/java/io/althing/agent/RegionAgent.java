@@ -133,7 +133,7 @@ public final class RegionAgent implements AutoCloseable {
             show(now, SHOW_AT_REST);
             return;
         }
-        session.view().ifPresent(view -> analyses.passes(now,
+        session.view().ifPresent(view -> analyses.passes(now, view,
                 session.contact().linearizable() ? AgentPlan.waiting(view, now.wall()) : analyses.all().keySet()));
         analyses.checkIfDue(this::actual, retries, now);
         watchRecovery(now);

@@ -65,9 +65,9 @@ final class RolloutAnalyses {
     record Learned(RolloutHistory history, VersionHost host, Executor beside) {}
 
     /** A memory whose users are packed only when it is written: a rollback must not wait for that. */
-    private record Checked(RolloutAnalysis.Memory rest, Optional<Snapshot> counted) {
-        RolloutAnalysis.Memory with(Optional<Blob> requests) {
-            return new RolloutAnalysis.Memory(rest.schema(), rest.rollout(), rest.analysis(), rest.checks(),
+    private record Checked(AnalysisMemory rest, Optional<Snapshot> counted) {
+        AnalysisMemory with(Optional<Blob> requests) {
+            return new AnalysisMemory(rest.schema(), rest.rollout(), rest.analysis(), rest.checks(),
                     rest.earlierChecks(), requests, rest.labels(), counted.map(Snapshot::bytes).map(Blob::of),
                     rest.running(), rest.at());
         }
@@ -151,11 +151,11 @@ final class RolloutAnalyses {
 
     private Optional<RolloutAnalysis> remembered(RolloutAnalysis.Subject subject) {
         try {
-            Optional<RolloutAnalysis.Memory> kept = memory(subject.rollout());
+            Optional<AnalysisMemory> kept = memory(subject.rollout());
             if (kept.isEmpty()) {
                 return Optional.empty();
             }
-            RolloutAnalysis.Memory memory = kept.get();
+            AnalysisMemory memory = kept.get();
             LOG.info("the analysis of rollout {} continues after check {}", subject.rollout(),
                     memory.checks().isEmpty() ? 0 : memory.checks().getLast().index());
             RolloutAnalysis analysis = RolloutAnalysis.resume(subject, memory);
@@ -172,12 +172,12 @@ final class RolloutAnalyses {
         }
     }
 
-    private Optional<RolloutAnalysis.Memory> memory(RolloutId rollout) throws IOException {
+    private Optional<AnalysisMemory> memory(RolloutId rollout) throws IOException {
         Optional<byte[]> kept = files.analysis(rollout);
         if (kept.filter(bytes -> objects(bytes) > MOST_OBJECTS).isPresent()) {
             throw new IllegalArgumentException("an earlier build wrote it with more checks than fit in memory");
         }
-        return kept.map(bytes -> json.read(RolloutAnalysis.Memory.class, bytes, RecordJson.Reading.EXACT));
+        return kept.map(bytes -> json.read(AnalysisMemory.class, bytes, RecordJson.Reading.EXACT));
     }
 
     /** What both versions showed in a rollout, also if the agent has restarted since; empty if nobody remembers. */
@@ -204,8 +204,10 @@ final class RolloutAnalyses {
     }
 
     /** Time passed, in which these rollouts were held up. */
-    void passes(AgentTime now, Set<RolloutId> held) {
+    void passes(AgentTime now, RegionView view, Set<RolloutId> held) {
         analyses.forEach((rollout, analysis) -> analysis.passes(now, held.contains(rollout)));
+        view.rollouts().forEach(part -> Optional.ofNullable(analyses.get(part.rollout().id()))
+                .ifPresent(analysis -> analysis.follow(part)));
     }
 
     /** Takes the checks that are due for what is served. */
@@ -309,7 +311,7 @@ final class RolloutAnalyses {
     private void keep(RolloutAnalysis analysis, Checked checked) {
         Optional<Blob> requests = warnings(analysis).remembered(json);
         memories.keep(analysis.subject().rollout(),
-                () -> json.write(RolloutAnalysis.Memory.class, checked.with(requests)));
+                () -> json.write(AnalysisMemory.class, checked.with(requests)));
     }
 
     void stop(AgentAction.StopAnalysis action) {

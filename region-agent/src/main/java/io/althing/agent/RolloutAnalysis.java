@@ -13,7 +13,6 @@ import io.althing.canary.MetricCounts;
 import io.althing.canary.StepStart;
 import io.althing.canary.Verdict;
 import io.althing.codec.RecordJson;
-import io.althing.earlywarning.RequestWatch;
 import io.althing.earlywarning.Trace;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Blob;
@@ -24,6 +23,7 @@ import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.rules.RegionView;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
 import java.time.Duration;
@@ -63,6 +63,7 @@ final class RolloutAnalysis {
     private final Hindrances hindrances;
     private final Absence absence = new Absence();
     private final AnalysisTime time;
+    private StepWait waiting = new StepWait();
     private Optional<Check> last = Optional.empty();
     private List<MetricCounts> ofLastStep = List.of();
     /** Whether the last check was taken in this step, and since the agent started. */
@@ -102,27 +103,11 @@ final class RolloutAnalysis {
     }
 
     /**
-     * What a judge must remember to go on after a restart.
-     *
-     * @param requests what requests looked like, a {@link RequestWatch}
-     * @param counted who was counted, as {@link Observations#counted} gave it
-     * @param running the step under way
-     * @param at until when the analysis' time counts; earlier builds do not say
-     */
-    record Memory(int schema, RolloutId rollout, Blob analysis, List<CheckCounts> checks, long earlierChecks,
-            Optional<Blob> requests, LabelTrust labels, Optional<Blob> counted, Optional<RunningStep> running,
-            Optional<Instant> at) {
-        Memory {
-            checks = List.copyOf(checks);
-        }
-    }
-
-    /**
      * Goes on from a memory.
      *
      * @throws IllegalArgumentException if it is of another rollout or policy
      */
-    static RolloutAnalysis resume(Subject subject, Memory memory) {
+    static RolloutAnalysis resume(Subject subject, AnalysisMemory memory) {
         if (!memory.rollout().equals(subject.rollout())) {
             throw new IllegalArgumentException("the memory is of rollout " + memory.rollout());
         }
@@ -141,8 +126,9 @@ final class RolloutAnalysis {
         return analysis;
     }
 
-    Memory memory() {
-        return new Memory(3, subject.rollout(), Blob.of(analysis.snapshot()), history.checks(), history.earlier(),
+    AnalysisMemory memory() {
+        return new AnalysisMemory(3, subject.rollout(), Blob.of(analysis.snapshot()), history.checks(),
+                history.earlier(),
                 Optional.empty(), hindrances.labels(), Optional.empty(),
                 step < 0
                         ? interrupted
@@ -170,6 +156,7 @@ final class RolloutAnalysis {
         boolean first = last.isEmpty() && step < 0;
         current = false;
         boolean goesOn = interruptedIn(newStep, newWeight);
+        waiting = new StepWait();
         time.enter(now,
                 goesOn
                         ? interrupted.flatMap(RunningStep::watchedMillis).map(Duration::ofMillis).orElse(lasted)
@@ -200,6 +187,17 @@ final class RolloutAnalysis {
 
     void passes(AgentTime now, boolean held) {
         time.passes(now, held);
+    }
+
+    /** Notes whether the step waits with its pass, or for a person's answer. */
+    void follow(RegionView.Part part) {
+        waiting.note(part, time.stepLasted(), () -> ofCanary(result(false)), hindrances.health());
+    }
+
+    private AnalysisState.AnalysisResult ofCanary(AnalysisState.AnalysisResult found) {
+        return last.map(Check::totals).filter(hindrances::blind).isPresent()
+                ? AnalysisState.AnalysisResult.NONE
+                : found;
     }
 
     private Duration interval() {
@@ -324,11 +322,12 @@ final class RolloutAnalysis {
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 back.filter(harm -> !harm.critical()).isPresent(),
-                MetricWords.figures(hindrances.lostFigures(), metrics(), back.map(Verdict.Rollback::metric), mirrored),
+                MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
                 step < 0 || explored().isPresent() ? chosen : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
-                ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health());
+                ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
+                waiting.state(ofCanary(found), hindrances.health()));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

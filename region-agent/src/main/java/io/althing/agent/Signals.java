@@ -116,7 +116,7 @@ final class Signals {
         double margin = Math.max(allowed(metric),
                 metric.rule().promoteWithin().map(within -> allowed(metric, within)).orElse(0.0));
         double large = margin > 0 ? margin : Math.abs(stable(metric)) / 10;
-        return !beyond(metric, 0)
+        return !metric.failed() && !beyond(metric, 0)
                 && metric.effect().filter(effect -> loss(metric.rule(), effect.estimateValue()) > large).isPresent();
     }
 

@@ -108,8 +108,7 @@ public final class StatusPage {
                     .put("estimate", Math.clamp(effect.estimateValue(), -cap, cap))
                     .put("low", Math.clamp(effect.lowValue(), -cap, cap))
                     .put("high", Math.clamp(effect.highValue(), -cap, cap))
-                    .put("tooFewUsers",
-                            state.result() != AnalysisState.AnalysisResult.ROLLBACK && Signals.unsettled(metric)));
+                    .put("tooFewUsers", Signals.unsettled(metric)));
         }
         outlook(node, analysis.outlook());
         ObjectNode signals = node.putObject("signals");

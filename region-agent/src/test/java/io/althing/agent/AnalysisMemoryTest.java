@@ -27,12 +27,12 @@ class AnalysisMemoryTest extends AnalysisSetUp {
         first.enter(0, 2_500, at(0));
         whole.check(HARM, at(500));
         first.check(HARM, at(500));
-        byte[] today = json.write(RolloutAnalysis.Memory.class, first.memory());
+        byte[] today = json.write(AnalysisMemory.class, first.memory());
         byte[] written = new String(today, StandardCharsets.UTF_8)
                 .replaceAll(ofEarlierBuild ? "\"watchedMillis\":\\d+," : "^", "").getBytes(StandardCharsets.UTF_8);
         assertThat(written.length < today.length).isEqualTo(ofEarlierBuild);
         RolloutAnalysis second = RolloutAnalysis.resume(SUBJECT,
-                json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
+                json.read(AnalysisMemory.class, written, RecordJson.Reading.EXACT));
         second.check(HARM, at(1_000));
         whole.check(HARM, at(1_000));
 
@@ -48,9 +48,9 @@ class AnalysisMemoryTest extends AnalysisSetUp {
         for (int check = 1; check <= 3_000; check++) {
             whole.check(WELL, at(500L * check));
         }
-        byte[] written = json.write(RolloutAnalysis.Memory.class, whole.memory());
+        byte[] written = json.write(AnalysisMemory.class, whole.memory());
         RolloutAnalysis second = RolloutAnalysis.resume(SUBJECT,
-                json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
+                json.read(AnalysisMemory.class, written, RecordJson.Reading.EXACT));
 
         assertThat(written).hasSizeLessThan(1 << 18);
         for (RolloutAnalysis each : List.of(whole, second)) {
@@ -68,7 +68,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
     void a_memory_that_an_earlier_build_wrote_goes_on() throws IOException {
         byte[] written = Files.readAllBytes(Path.of("src", "test", "resources", "memories", "analysis-of-0.1.json"));
         RolloutAnalysis second = RolloutAnalysis.resume(SUBJECT,
-                json.read(RolloutAnalysis.Memory.class, written, RecordJson.Reading.EXACT));
+                json.read(AnalysisMemory.class, written, RecordJson.Reading.EXACT));
         second.check(HARM, at(1_000));
 
         assertThat(second.state().evidence().rollback()).isEqualTo(new LogWealth(6_746_093_909L));
@@ -91,7 +91,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
 
     @Test
     void a_memory_of_another_rollout_is_refused() {
-        var other = new RolloutAnalysis.Memory(1, new RolloutId("01JBBBBBBBBBBBBBBBBBBBBBBB"),
+        var other = new AnalysisMemory(1, new RolloutId("01JBBBBBBBBBBBBBBBBBBBBBBB"),
                 new RolloutAnalysis(SUBJECT, 0).memory().analysis(), List.of(), 0,
                 Optional.empty(),
                 LabelTrust.NONE, Optional.empty(), Optional.empty(), Optional.empty());

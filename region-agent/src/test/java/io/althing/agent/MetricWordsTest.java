@@ -33,11 +33,13 @@ class MetricWordsTest {
                 MetricRule.Mode.MINOR);
         var metric = new AgentStatus.Metric(rule,
                 new MetricCounts("accuracy", ArmCounts.rate(20, 8), ArmCounts.rate(200, 10)),
-                Optional.of(new Effect(Math.round(estimate * 1e6), Math.round(low * 1e6), Math.round(high * 1e6))));
+                Optional.of(new Effect(Math.round(estimate * 1e6), Math.round(low * 1e6), Math.round(high * 1e6))),
+                false);
+        var failed = new AgentStatus.Metric(rule, metric.counts(), metric.effect(), true);
 
-        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty(), Optional.empty()))
+        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty()))
                 .isEqualTo(words);
-        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.of("accuracy"), Optional.empty()))
+        assertThat(MetricWords.figures(Optional.empty(), List.of(failed), Optional.empty()))
                 .as("once its harm is proven").doesNotContain("too few");
     }
 

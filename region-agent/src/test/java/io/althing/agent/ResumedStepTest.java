@@ -35,10 +35,10 @@ class ResumedStepTest {
 
     private RolloutAnalysis rebooted(RolloutAnalysis before) {
         var json = new RecordJson();
-        byte[] stored = json.write(RolloutAnalysis.Memory.class, before.memory());
+        byte[] stored = json.write(AnalysisMemory.class, before.memory());
         uptime = Duration.ofSeconds(40);
         return entered(RolloutAnalysis.resume(before.subject(),
-                json.read(RolloutAnalysis.Memory.class, stored, RecordJson.Reading.EXACT)));
+                json.read(AnalysisMemory.class, stored, RecordJson.Reading.EXACT)));
     }
 
     private AnalysisResult check(RolloutAnalysis analysis, int stable, int canary, int failed) {

@@ -238,10 +238,10 @@ class RolloutAnalysesTest {
         new Agent().step(0, 1_000).everybodyAsks(1_000);
         var json = new RecordJson();
         AgentFiles files = AgentFiles.onDisk(POLICY, memories);
-        RolloutAnalysis.Memory kept = json.read(RolloutAnalysis.Memory.class, files.analysis(ROLLOUT).orElseThrow(),
+        AnalysisMemory kept = json.read(AnalysisMemory.class, files.analysis(ROLLOUT).orElseThrow(),
                 RecordJson.Reading.EXACT);
-        byte[] days = json.write(RolloutAnalysis.Memory.class,
-                new RolloutAnalysis.Memory(kept.schema(), ROLLOUT, kept.analysis(),
+        byte[] days = json.write(AnalysisMemory.class,
+                new AnalysisMemory(kept.schema(), ROLLOUT, kept.analysis(),
                         Collections.nCopies(50_000, kept.checks().getFirst()), 0, kept.requests(), kept.labels(),
                         kept.counted(), kept.running(), kept.at()));
         files.keepAnalysis(ROLLOUT, () -> days);

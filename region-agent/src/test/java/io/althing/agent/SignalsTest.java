@@ -135,7 +135,7 @@ class SignalsTest {
         traffic.accept(analysis, Arm.CANARY);
         Check check = analysis.closeCheck(Instant.EPOCH);
         return new AgentStatus.Metric(rule, check.totals().cumulative().getFirst(),
-                check.evidence().of(rule.name()).effect());
+                check.evidence().of(rule.name()).effect(), false);
     }
 
     private static MetricRule rule(String kind, String allowed) {

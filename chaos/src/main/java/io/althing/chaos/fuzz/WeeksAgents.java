@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 /** What regions' agents say: they follow their targets as far as they can, judge versions, vote, and are silent for a while. One thread. */
 final class WeeksAgents {
     private static final List<Finding> SIGNALS = List.of(Finding.INCONCLUSIVE, Finding.INCONCLUSIVE, Finding.NO_DATA,
-            Finding.DRIFT, Finding.RISK, Finding.EARLY_WARNING, Finding.BREAKDOWN);
+            Finding.DRIFT, Finding.RISK, Finding.EARLY_WARNING, Finding.SETBACK);
 
     private final Dice dice;
     private final Theme theme;

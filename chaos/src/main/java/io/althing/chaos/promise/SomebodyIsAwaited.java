@@ -17,7 +17,8 @@ import java.util.function.Consumer;
  */
 final class SomebodyIsAwaited implements Promise {
     private static final Set<String> TIMES = Set.of("pause", "bake", StepGates.WINDOW, StepGates.FROZEN);
-    private static final Set<String> REPORTS = Set.of("unconfirmed", "evidence", "promote-evidence", "validation",
+    private static final Set<String> REPORTS = Set.of("unconfirmed", "evidence", "promote-evidence", "silent",
+            "validation",
             "agent-rolled-back", "monitoring", "dependency");
 
     @Override

@@ -160,7 +160,7 @@ final class EmergencyRollback {
         }
         if (Unserved.formerly(state, command, version).findAny().isPresent()) {
             return UnnamedVersion.afterAnother(context, command, version)
-                    .filter(named -> context.follows(FeatureLevel.LATE_BREAKDOWNS))
+                    .filter(named -> context.follows(FeatureLevel.SETBACKS))
                     .orElseGet(() -> DecisionContext.notNow("rolled-back-already",
                             model + " " + version + " is already rolled back or stopped, but not quarantined" + late
                                     + ". To quarantine it: " + UnnamedVersion.naming(state, command, version.value())

@@ -77,7 +77,7 @@ final class Findings {
                 case INCONCLUSIVE -> inconclusive(context, place, command, analysis.onInconclusive(), what);
                 case ROLLBACK -> leaves(context, place, command, what);
             };
-            case BREAKDOWN -> breakdown(context, place, command, what);
+            case SETBACK -> setback(context, place, command, what);
             case DRIFT, ANOMALY, EARLY_WARNING, RISK -> place.policy().signals().stream()
                     .filter(rule -> rule.signal() == command.finding()).findFirst()
                     .map(rule -> reaction(context, place, command, rule.reaction(), what))
@@ -86,8 +86,8 @@ final class Findings {
         };
     }
 
-    /** A breakdown outdates the step's pass, and a question that a person has yet to answer. */
-    private static Outcome breakdown(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+    /** A setback outdates the step's pass, and a question that a person has yet to answer. */
+    private static Outcome setback(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
             String what) {
         if (place.rollout().state() == Rollout.State.PAUSED && place.part().phase() == RegionRollout.Phase.CANARY
                 && Questions.asks(context.state(), place.part())) {
@@ -147,8 +147,11 @@ final class Findings {
             return DecisionContext.notNow("reported",
                     command.region() + " has reported this already, and a person has given its analysis more time");
         }
+        boolean waived = context.follows(FeatureLevel.SETBACKS) && place.part().phase() == RegionRollout.Phase.CANARY
+                && place.part().excused();
         return pause(context, place, command, Event.FindingEffect.ASKED,
-                what + "; to go on measuring: althing rollout resume " + place.rollout().id()
+                what + (waived ? "; to go on once that has ended, still without evidence" : "; to go on measuring")
+                        + ": althing rollout resume " + place.rollout().id()
                         + " (or add --without-evidence), to end it: althing rollout abort " + place.rollout().id());
     }
 

@@ -3,6 +3,7 @@ package io.althing.registry.rules;
 import io.althing.registry.Applied;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Finding;
 import io.althing.registry.Question;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
@@ -69,7 +70,12 @@ public final class Questions {
     }
 
     static boolean asks(RegistryState state, RegionRollout part) {
-        return of(state, part).filter(question -> question.measuresUntil().isEmpty()).isPresent();
+        return asked(state, part).isPresent();
+    }
+
+    /** The finding that a person has yet to answer. */
+    static Optional<Finding> asked(RegistryState state, RegionRollout part) {
+        return of(state, part).filter(question -> question.measuresUntil().isEmpty()).map(Question::finding);
     }
 
     /** Each of them gets its policy's {@code maxDuration} again. */

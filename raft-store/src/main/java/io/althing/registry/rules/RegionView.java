@@ -91,13 +91,16 @@ public record RegionView(Region region, String clusterId, long index, long agree
      * @param again a finding that was reported at an earlier step, and counts once more in this one
      * @param extendedUntil agreed time, milliseconds, while a person gives the analysis more time than its policy does
      * @param frozen the freeze that holds the region up
-    * @param lacking the dependency that the region's canary waits for, in words
+     * @param lacking the dependency that the region's canary waits for, in words
+     * @param asked the region's finding that a person has yet to answer
      */
     public record Part(Rollout rollout, RegionRollout part, RegionPolicy policy, Optional<Finding> again,
-            Optional<Long> extendedUntil, Optional<FreezeId> frozen, Optional<String> lacking) {
+            Optional<Long> extendedUntil, Optional<FreezeId> frozen, Optional<String> lacking,
+            Optional<Finding> asked) {
         /** A part that follows its policy alone. */
         public Part(Rollout rollout, RegionRollout part, RegionPolicy policy) {
-            this(rollout, part, policy, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+            this(rollout, part, policy, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                    Optional.empty());
         }
 
         /** Log index of the last change to either: what was refused before it may be accepted after it. */
@@ -180,7 +183,8 @@ public record RegionView(Region region, String clusterId, long index, long agree
                         Questions.extendedUntil(state, place, now),
                         Freezes.holding(state, place.rollout(), place.part(), now).map(Freeze::id),
                         Optional.of(place).filter(own -> own.part().phase() == RegionRollout.Phase.CANARY)
-                                .flatMap(own -> Dependencies.wait(state, own)).map(StepGates.Wait::detail)))
+                                .flatMap(own -> Dependencies.wait(state, own)).map(StepGates.Wait::detail),
+                        Questions.asked(state, place.part())))
                 .toList();
     }
 

@@ -174,7 +174,7 @@ final class RolloutEvolution {
     static void found(Draft draft, Event.FindingReported e, Applied at) {
         if (e.effect() == Event.FindingEffect.ASKED) {
             Questions.asked(draft, e);
-        } else if (e.finding() == Finding.BREAKDOWN) {
+        } else if (e.finding() == Finding.SETBACK) {
             Questions.outdated(draft, e);
         } else if (e.effect() != Event.FindingEffect.POSTPONED) {
             part(draft, e.rollout(), e.region(), p -> p.found(e.finding(), at.index()));

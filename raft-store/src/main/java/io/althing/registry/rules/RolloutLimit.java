@@ -26,14 +26,14 @@ final class RolloutLimit {
                 .filter(row -> !context.follows(FeatureLevel.RULES)
                         || context.state().get(Table.ROLLOUTS, row.value().rollout().value())
                                 .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).isEmpty())
-                .count() - (context.follows(FeatureLevel.LATE_BREAKDOWNS) ? frozenBeforeFirstStep(context) : 0);
+                .count() - (context.follows(FeatureLevel.SETBACKS) ? frozenBeforeFirstStep(context) : 0);
         int most = most(context.state());
         String remedy = context.follows(FeatureLevel.FREEZES)
                 ? "; wait for one of `althing rollout list --active`, or raise maxConcurrentRollouts"
                 : "";
         if (running >= most && context.follows(FeatureLevel.METRICS)
                 && !Freeze.active(context.state(), context.at().time()).isEmpty()) {
-            remedy += (context.follows(FeatureLevel.LATE_BREAKDOWNS)
+            remedy += (context.follows(FeatureLevel.SETBACKS)
                     ? ". Frozen ones count, except for " + MOST_FROZEN + " that have taken no step"
                     : ". Frozen ones count until their freeze ends")
                     + "; to make room: althing rollout abort ID --reason TEXT"
@@ -52,7 +52,7 @@ final class RolloutLimit {
 
     /** More rollouts than the limit may be due when a freeze ends, so a rollout's first step waits for room. */
     static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout) {
-        if (FeatureLevel.agreed(state) < FeatureLevel.LATE_BREAKDOWNS || begun(state, rollout)) {
+        if (FeatureLevel.agreed(state) < FeatureLevel.SETBACKS || begun(state, rollout)) {
             return Optional.empty();
         }
         long running = approved(state).filter(other -> begun(state, other)).count();

@@ -84,6 +84,16 @@ public final class Silence {
                                 : ""));
     }
 
+    /** A region whose heartbeat is overdue may have rolled its canary back, or seen it fail, since it passed its step. */
+    static Optional<StepGates.Wait> overdue(RegistryState state, RolloutSteps.Place place) {
+        Region region = place.part().region();
+        return FeatureLevel.agreed(state) >= FeatureLevel.SETBACKS
+                && millis(state, region) >= limit(state) / HEARTBEATS_WITHIN + SHORTEST_MILLIS
+                        ? StepGates.wait("silent", region + " takes its next step once its agent is heard from; to "
+                                + StepGates.leave(state, place))
+                        : Optional.empty();
+    }
+
     static long limit(RegistryState state) {
         long active = state.get(Table.POLICY_STATE, Table.ONLY).map(PolicyState::active).orElse(0L);
         return Math.max(SHORTEST_MILLIS, Policies.global(state, active).regionLostAfterMillis());

@@ -351,7 +351,7 @@ public final class StepGates {
             return wait("promote-evidence", at + " waits for evidence that harm is within its promote bounds"
                     + orLeave(state, place));
         }
-        return lockstep(state, place);
+        return lockstep(state, place).or(() -> Silence.overdue(state, place));
     }
 
     /** Whether the region's next step gives all users the version, and harm is not yet shown to be within the promote bounds. */

@@ -6,7 +6,6 @@ import io.althing.registry.Finding;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
-import io.althing.registry.Rollout;
 import io.althing.registry.Signature;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.Policies;
@@ -58,34 +57,28 @@ final class AnalysisPlan {
                 .map(state -> slowed(part, state) || part.extendedUntil().isPresent() ? state.extended() : state)
                 .map(state -> part.part().phase() == RegionRollout.Phase.MONITORING
                         ? monitored(now, part, state)
-                        : Stream.concat(brokenDown(now, part, state).stream(),
+                        : Stream.concat(setback(now, part, state).stream(),
                                 undecided(now, part, state).orElseGet(() -> passed(now, part, state)).stream())
                                 .toList())
                 .orElseGet(() -> List.of(new AgentAction.StartAnalysis(part.rollout().model(), part.rollout().id(),
                         part.policy(), part.part().step(), part.part().weightBasisPoints(), part.part().lastCheck())));
     }
 
-    /** A step may wait for days after its pass. A person's waiver may be the answer to this very breakdown, and stands unless a freeze puts it off. */
-    private static List<AgentAction> brokenDown(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
-        boolean waived = letGo(part) && !promotes(part.policy()) && part.frozen().isEmpty();
-        return ((part.part().stepPassed() && !waived) || askedSomethingElse(part))
-                && state.health().compareTo(AnalysisState.Health.SUSPECTED) >= 0
+    /** A step may wait for days after its pass or its question. A person's answer covers what blocked the step all that time. */
+    private static List<AgentAction> setback(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
+        boolean blocked = state.waiting().blocked()
+                || (state.early() == AnalysisState.AnalysisResult.DOUBTFUL && !letGo(part));
+        boolean waived = letGo(part) && !promotes(part.policy());
+        boolean news = part.part().stepPassed() && !waived && part.asked().isEmpty()
+                ? blocked
+                : state.waiting().worsened() && (part.part().stepPassed() || part.asked().isPresent());
+        return news && state.result() != AnalysisState.AnalysisResult.ROLLBACK
                 && (now.team().leads() || RollCallPlan.holdsUp(part, state))
-                        ? FindingPlan.tell(now, part, Finding.BREAKDOWN,
-                                "the version fails for most of its users, so the step cannot pass")
+                        ? FindingPlan.tell(now, part, Finding.SETBACK, state.words())
                         : List.of();
     }
 
-    /** Whether the region's open question tells a person nothing of failing users. The registry keeps only its words. */
-    private static boolean askedSomethingElse(RegionView.Part part) {
-        String why = part.rollout().why();
-        return part.rollout().state() == Rollout.State.PAUSED && why.startsWith(part.part().region() + ": ")
-                && why.contains("--without-evidence")
-                && Stream.of("the version failed for", "found it busy", part.part().region() + ": " + Finding.BREAKDOWN)
-                        .noneMatch(why::contains);
-    }
-
-    /** Little takes a pass back, so none is reported while the rollout is held up. */
+    /** No pass is reported while the rollout is held up: it would be old when it is used. */
     private static List<AgentAction> passed(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean promotable = state.result() == AnalysisState.AnalysisResult.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
@@ -120,10 +113,7 @@ final class AnalysisPlan {
 
     /** Whether the policy or a person lets the region go on without a result. */
     private static boolean letGo(RegionView.Part part) {
-        return part.part().promotable()
-                && part.policy().analysis().onInconclusive() != RegionPolicy.OnInconclusive.EXTEND
-                && (part.part().findings().contains(Finding.INCONCLUSIVE)
-                        || part.part().findings().contains(Finding.NO_DATA));
+        return part.part().excused() && part.policy().analysis().onInconclusive() != RegionPolicy.OnInconclusive.EXTEND;
     }
 
     /** Whether the analysis had its result. Where no metric has to be proven, a passed step is one, even if a signal took the pass back. */
@@ -158,8 +148,6 @@ final class AnalysisPlan {
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
         boolean waits = (!noData && ((silent && !lacks) || state.idle()))
                 || state.health() == AnalysisState.Health.SUSPECTED
-                // a step that has lost its pass cannot get it back while the rollout is held up
-                || (now.held(part.rollout()) && decided(part) && state.health() != AnalysisState.Health.BROKEN_DOWN)
                 || (promotes(part.policy()) && FindingPlan.untold(part, state));
         return !over || !speaks || waits
                 ? Optional.empty()
@@ -177,10 +165,11 @@ final class AnalysisPlan {
         return state.stepLasted().toMillis() >= longest(part);
     }
 
-    /** Whether time is up for an analysis that lacks something. One that had its result has as long again for each step. */
+    /** Whether time is up for an analysis that lacks something. One that had its result has as long again for each step, and after a lost pass. */
     private static boolean stuck(RegionView.Part part, AnalysisState state) {
         return state.lasted().toMillis() >= longest(part) && (!decided(part)
-                || (part.part().passed() < part.part().step() && overdue(part, state)));
+                || (part.part().passed() < part.part().step()
+                        && state.stepLasted().minus(state.waiting().passedUntil()).toMillis() >= longest(part)));
     }
 
     private static boolean promotes(RegionPolicy policy) {

@@ -33,7 +33,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         RegionEvidence evidence, AnalysisResult result, String words, long stepCanary, long stepStable,
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
         AnalysisResult early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
-        Visitors visitors, boolean bypassed, Health health) {
+        Visitors visitors, boolean bypassed, Health health, Waiting waiting) {
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
@@ -42,7 +42,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
             RegionEvidence evidence, AnalysisResult result, String words, long stepCanary, long stepStable) {
         this(model, rollout, step, weightBasisPoints, since, evidence, result, words, stepCanary, stepStable, false,
                 "", weightBasisPoints, Map.of(), false, result, Duration.ZERO, Duration.ZERO, Duration.ZERO,
-                Duration.ZERO, Visitors.UNKNOWN, false, Health.UNKNOWN);
+                Duration.ZERO, Visitors.UNKNOWN, false, Health.UNKNOWN, Waiting.NONE);
     }
 
     /** Whether any metric has evidence of a user, in whichever step. */
@@ -71,7 +71,18 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     AnalysisState extended() {
         return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, words, stepCanary,
                 stepStable, minor, figures, chosen, signals, signalsDue, early, lasted, stepLasted, watchedEarlier,
-                unseen, visitors, bypassed, health);
+                unseen, visitors, bypassed, health, waiting);
+    }
+
+    /**
+     * What happened while the step waited with its pass, or for a person's answer.
+     *
+     * @param passedUntil how much of {@code stepLasted} was over when the step last had its pass
+     * @param blocked whether the step could not pass now, for another cause than missing numbers
+     * @param worsened whether that is worse than at an earlier time of this wait
+     */
+    public record Waiting(Duration passedUntil, boolean blocked, boolean worsened) {
+        public static final Waiting NONE = new Waiting(Duration.ZERO, false, false);
     }
 
     /** Only an agent whose gateway splits the traffic knows that there were none. */

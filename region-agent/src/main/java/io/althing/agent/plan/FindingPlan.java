@@ -70,7 +70,7 @@ final class FindingPlan {
 
     private static boolean asksPerson(RegionPolicy policy, Finding finding) {
         return switch (finding) {
-            case VALID, INVALID, BREAKDOWN -> false;
+            case VALID, INVALID, SETBACK -> false;
             case INCONCLUSIVE -> policy.analysis().onInconclusive() == RegionPolicy.OnInconclusive.PAUSE;
             case NO_DATA -> policy.analysis().onNoData() == RegionPolicy.OnNoData.INCONCLUSIVE
                     && asksPerson(policy, Finding.INCONCLUSIVE);
@@ -95,8 +95,8 @@ final class FindingPlan {
             return List.of();
         }
         String words = Texts.beginning(basis, MOST_WORDS);
-        // a cluster of an earlier build takes no breakdown, which must keep no other finding waiting
-        String lane = finding == Finding.BREAKDOWN ? "breakdown/" : "finding/";
+        // a cluster of an earlier build takes no setback, which must keep no other finding waiting
+        String lane = finding == Finding.SETBACK ? "setback/" : "finding/";
         return now.tell(
                 Ids.request("finding", part.rollout().id(), now.view().region(), finding.name(), part.revision(),
                         Ids.digest(words)),

@@ -151,7 +151,8 @@ class AgentPlanTest {
                 s.since(), s.evidence(), s.result(), s.words(), s.stepCanary(), s.stepStable(), s.minor(),
                 "accuracy -4 points", s.chosen(), s.signals(), false, AnalysisState.AnalysisResult.CONTINUE,
                 Duration.ofMillis((long) (times * POLICY.analysis().maxDurationMillis())), Duration.ofSeconds(1),
-                Duration.ZERO, Duration.ZERO, AnalysisState.Visitors.UNKNOWN, false, AnalysisState.Health.UNKNOWN));
+                Duration.ZERO, Duration.ZERO, AnalysisState.Visitors.UNKNOWN, false, AnalysisState.Health.UNKNOWN,
+                AnalysisState.Waiting.NONE));
     }
 
     private void wentBack(JournalAct.Cause cause, boolean waiting) {

@@ -1,6 +1,7 @@
 package io.althing.agent;
 
 import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,11 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A canary that begins to fail for its regular users while its passed step waits. */
-class BreakdownAfterPassTest extends UsersStory {
+/** A canary that gets worse while its step waits with its pass, or for an answer. */
+class SetbackTest extends UsersStory {
     private static final String MANUAL = steps("{setWeight: 50}, {pause: {}}");
 
-    BreakdownAfterPassTest(@TempDir Path directory) {
+    SetbackTest(@TempDir Path directory) {
         super(directory);
     }
 
@@ -38,6 +39,11 @@ class BreakdownAfterPassTest extends UsersStory {
         return id;
     }
 
+    private void freeze(RolloutId id, int seconds) {
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(seconds),
+                List.of(), List.of(), "weekend"));
+    }
+
     private void promote(RolloutId id) {
         assertThat(
                 world.asks(World.ADMIN, Optional.of(world.rollout(id).revision()), new Command.PromoteRollout(id, "")))
@@ -51,8 +57,7 @@ class BreakdownAfterPassTest extends UsersStory {
         Users affected = atStandby ? standby().users() : users;
         affected.regulars = 100;
         RolloutId id = passes();
-        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(8),
-                List.of(), List.of(), "weekend"));
+        freeze(id, 8);
         promote(id);
         affected.failing = 1;
         world.passes(14_000);
@@ -98,7 +103,7 @@ class BreakdownAfterPassTest extends UsersStory {
         world.until("too few users", () -> world.state(id) == Rollout.State.PAUSED);
         users.failing = 1;
         world.passes(4_000);
-        assertThat(world.rollout(id).why()).contains("breakdown");
+        assertThat(world.rollout(id).why()).contains("setback");
 
         world.resumeWithoutEvidence(id);
         world.passes(3_000);
@@ -114,8 +119,7 @@ class BreakdownAfterPassTest extends UsersStory {
         under("rollback");
         RolloutId id = passes();
         world.passes(31_000);
-        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(30),
-                List.of(), List.of(), "weekend"));
+        freeze(id, 30);
         users.failing = 1;
         world.until("withdrawn", () -> !world.part(id, AP).stepPassed());
         users.failing = 0;
@@ -124,5 +128,59 @@ class BreakdownAfterPassTest extends UsersStory {
         world.passes(2_000);
         users.turnedAway = 0;
         world.until("passed again", () -> world.part(id, AP).stepPassed());
+    }
+
+    @Test
+    void an_overload_after_a_long_wait_holds_the_promotion_up_and_has_time_to_end() {
+        under("rollback");
+        RolloutId id = passes();
+        world.passes(35_000);
+        users.turnedAway = 0.7;
+        world.passes(3_000);
+        promote(id);
+        world.passes(10_000);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+
+        users.turnedAway = 0;
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void an_overload_that_outlasts_a_freeze_is_rolled_back_if_the_policy_says_so() {
+        under("rollback");
+        RolloutId id = passes();
+        freeze(id, 8);
+        promote(id);
+        users.turnedAway = 0.7;
+        world.passes(45_000);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
+
+    @Test
+    void a_waiver_in_a_freeze_covers_the_breakdown_that_it_answers() {
+        under("pause");
+        RolloutId id = passes();
+        users.failing = 1;
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        freeze(id, 8);
+        world.resumeWithoutEvidence(id);
+        world.passes(3_000);
+        assertThat(world.part(id, AP).stepPassed()).isTrue();
+    }
+
+    @Test
+    void an_overload_after_a_waiver_brings_a_question_that_promises_no_measuring() {
+        policy(MANUAL, BRISK, ERRORS);
+        users.regulars = 100;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("too few users", () -> world.state(id) == Rollout.State.PAUSED);
+        world.resumeWithoutEvidence(id);
+        world.passes(2_000);
+        users.turnedAway = 0.7;
+        world.passes(3_000);
+        promote(id);
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        assertThat(world.rollout(id).why()).contains("overloaded", "still without evidence");
+        assertThat(world.weight(AP)).isEqualTo(5_000);
     }
 }
