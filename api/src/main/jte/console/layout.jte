@@ -5,11 +5,12 @@
 @import io.althing.registry.Actor
 @param PageLayout layout
 @param Content content
+@param String subject = ""
 @if(layout.whole())
 <!doctype html>
 <html lang="en">
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${layout.title()} · Althing ${layout.region().value()}</title>
+<title>@if(!subject.isEmpty())${subject} · @endif${layout.title()} · Althing ${layout.region().value()}</title>
 <link rel="icon" href="data:,"><link rel="stylesheet" href="${Assets.address("console.css")}">
 <script type="module" src="${Assets.address("console.js")}"></script></head>
 <body>

@@ -5,7 +5,7 @@
 @param PostmortemPage page
 !{var known = page.known();}
 !{var rollout = known.rollout();}
-@template.console.layout(layout = page.layout(), content = @`
+@template.console.layout(layout = page.layout(), subject = rollout.model() + " " + rollout.version(), content = @`
 <h1>Postmortem: <a href="/console/rollouts/${rollout.id().value()}">${rollout.model().value()} ${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span></h1>
 @for(String sentence : known.summary())<p>${sentence}.</p>@endfor
 <p class="note">As Markdown: <code>althing rollout postmortem ${rollout.id().value()}</code></p>

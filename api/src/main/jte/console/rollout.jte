@@ -4,7 +4,7 @@
 @import io.althing.registry.RollbackVote
 @param RolloutPage page
 !{var rollout = page.journey().rollout();}
-@template.console.layout(layout = page.layout(), content = @`
+@template.console.layout(layout = page.layout(), subject = rollout.model() + " " + rollout.version(), content = @`
 <h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span>@if(page.journey().title().isPresent()) <small>${page.journey().title().get()}</small>@endif</h1>
 <p class="lead">${rollout.why()}</p>
 <p>Requested by ${People.requester(rollout)} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.

@@ -90,7 +90,9 @@ record Preview(RegistryState state, Actor reader) {
             case Outcome.Rejected refused ->
                 " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
                         ? refused.rejection().detail().replaceFirst("To serve nothing: .*? --reason TEXT",
-                                "$0, or \"Stop serving\" on the model's page")
+                                refused.rejection().detail().contains(" --regions ")
+                                        ? "$0, or \"Roll back or stop in one region\" on the model's page"
+                                        : "$0, or \"Stop serving\" on the model's page")
                                 + (version.isEmpty() ? canaries(model) : "")
                         : refused.rejection().detail().replaceFirst("\\. (?!Not confirmed yet).*", "")
                                 + buttons(model, refused.rejection()));

@@ -65,14 +65,15 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 ? " As of now, no region is to serve this model."
                         + (targets.isEmpty() || !named.isEmpty()
                                 ? ""
-                                : " To name a version, press \"Quarantine\" beside it.")
+                                : " To name a version, press \"Quarantine\" beside it, unless it is quarantined already.")
                 : preview.rollback(model, Optional.empty(), present);
         Map<Optional<VersionId>, String> effects = new HashMap<>(Map.of(Optional.empty(), unnamed));
         Stream.of(served.stream(), targets.stream().flatMap(target -> Regions.lingering(state, target).stream()),
                 Preview.unquarantined(unnamed).stream()).flatMap(each -> each).distinct()
                 .forEach(version -> effects.put(Optional.of(version),
                         preview.rollback(model, Optional.of(version), present)
-                                + preview.wayBack(model, served, version, present)));
+                                + preview.wayBack(model, served, version, present)
+                                + beyond(present, targets, version)));
         List<VersionId> bases = targets.stream().flatMap(target -> target.stable().stream())
                 .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version))
                         .flatMap(row -> row.lineage().base()).stream())
@@ -84,6 +85,15 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                         && (named.isEmpty() || !present.isEmpty()),
                 present, Segment.heldBy(state, model).map(Segment::model),
                 !Segment.of(state, model).isEmpty(), served, effects, bases, preview.stop(model, present));
+    }
+
+    /** Who can take the version from the regions outside the reader's roles; empty if none has it. */
+    private static String beyond(List<Region> own, List<ServingTarget> targets, VersionId version) {
+        String others = targets.stream().filter(target -> target.names(version) && !own.contains(target.region()))
+                .map(target -> target.region().value()).collect(Collectors.joining(", "));
+        return own.isEmpty() || others.isEmpty()
+                ? ""
+                : " (A rollback of " + version + " in " + others + " needs the role operator there.)";
     }
 
     /** A copy for one region, which knows no effects of rollbacks yet. */

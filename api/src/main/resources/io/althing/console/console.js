@@ -231,7 +231,7 @@ function stopButtons(within) {
   return [...content.querySelectorAll('button[data-post$="/stop"]:enabled')].filter(button => {
     const {regions} = JSON.parse(button.dataset.body);
     return within ? regions?.every(region => within.includes(region)) : !regions;
-  }).map(button => button.cloneNode(true));
+  }).map(button => Object.assign(button.cloneNode(true), {otherRegions: within?.filter(region => !JSON.parse(button.dataset.body).regions.includes(region))}));
 }
 
 // Other pages than the model's have no stop, and lead there.
@@ -409,7 +409,8 @@ async function send() {
     reopen();
     const what = dialog.querySelector('#ask-what');
     what.textContent = /\/(abort|rollback|promote|resume)$/.test(post) ? news : `${what.textContent} ${news}`.trim();
-    const doubt = sent.unsettled ? 'Your earlier try may have taken effect and caused this; "Cancel" does not undo it. ' : '';
+    offerVersions({what: what.textContent});
+    const doubt = sent.unsettled ? 'Your earlier try may have taken effect and caused this; then "Cancel" does not undo it, and the same request changes nothing more. ' : '';
     fault.textContent = `${doubt}Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
     lock(false);
     return;
@@ -424,6 +425,9 @@ async function send() {
   const said = await answer?.json().catch(() => undefined);
   const done = answer?.ok && said;
   const outcome = done && takenBack(post, said, JSON.parse(body), button);
+  if (outcome && request.unsettled === request.key) {
+    outcome.asked = outcome.asked.then(async doubts => doubts + await servedAfterRepeat(said.model ?? post.split('/')[3]));
+  }
   // the dialog may belong to another button by now
   if (sent !== request) {
     if (!done) alert(`Your earlier "${button.textContent}": ${failure(answer, said, request.unsettled)}`);
@@ -437,6 +441,7 @@ async function send() {
     reopen();
     fault.textContent = failure(answer, said, sent.unsettled);
     sent.unsettled ||= leavesOpen(answer, said) && sent.key;
+    if (said?.detail?.includes('To serve nothing: ')) offerVersions({what: said.detail});
     if (said?.rule === 'which-version') fault.textContent += '. Or cancel, and press "Roll back" beside that version';
     if (said?.rule === 'rolled-back-already' && !JSON.parse(body).version) offerServed(said.detail);
   } else if (outcome) {
@@ -497,7 +502,8 @@ function takenBack(post, said, wanted, button) {
     // the answer leaves out the regions that were told to stop before
     const stopped = target => wanted.regions?.includes(target.region) ?? true;
     const where = wanted.regions ? ` in ${wanted.regions.join(', ')}` : '';
-    return {result: `The model is stopped${where}.${followed(segments)}`, stays: segments, asked: mayStillServe(model, undefined, stopped, segments)};
+    const kept = button.otherRegions?.length ? `This did not stop it in ${button.otherRegions.join(', ')}` : '';
+    return {result: `The model is stopped${where}.${followed(segments)}`, kept, remaining: button.otherRegions, stays: segments || kept, asked: mayStillServe(model, undefined, stopped, segments)};
   }
   if (act === 'abort') {
     // the rollout's page names neither agents nor regions outside the rollout that have yet to leave its version
@@ -515,6 +521,13 @@ function takenBack(post, said, wanted, button) {
     result: `${version} is ${done}.${followed(segments)}${ended}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
     kept, remaining, stays: chosen || kept || segments || ended || moved, asked: mayStillServe(model, version, concerned, segments),
   };
+}
+
+// A repeated request gets the answer of the first, whatever was rolled out since.
+async function servedAfterRepeat(model) {
+  const targets = (await read(`/v1/models/${model}/serving`))?.items
+    ?.map(({region, stable, canary}) => `${region} ${[stable ?? 'nothing', canary?.version].filter(Boolean).join(' and ')}`);
+  return `That may be the result of your earlier try. ${targets?.length ? `Regions are now to serve: ${targets.join(', ')}` : "The model's page shows what is served now"}. `;
 }
 
 // The regions that took a step of the rollout; undefined if the node does not say at once.
@@ -636,7 +649,11 @@ async function signOut(button) {
 
 document.addEventListener('click', async event => {
   const button = event.target.closest('button');
-  if (button?.dataset.post) ask(button, dialog.contains(button) ? dialog.querySelector('#ask-words').value : '');
+  const offered = dialog.contains(button);
+  if (button?.dataset.post && !(offered && event.detail > 1)) {
+    // a stop is an outage, so it takes over no reason that was typed for a rollback
+    ask(button, offered && button.dataset.post.endsWith('/rollback') ? dialog.querySelector('#ask-words').value : '');
+  }
   // the first click of a double click may have raised a question that nobody has read yet
   if (button?.id === 'ask-ok' && event.detail > 1) event.preventDefault();
   if (button?.id === 'ask-cancel' && event.detail < 2) dialog.close();

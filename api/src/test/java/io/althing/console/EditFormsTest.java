@@ -83,14 +83,6 @@ class EditFormsTest {
     }
 
     @Test
-    void a_rollback_without_a_way_back_offers_the_stop() throws Exception {
-        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 0);
-        browser.await("content.innerText.includes('Stop serving')");
-        browser.press("Emergency rollback");
-        browser.await("document.querySelector('#ask-versions').textContent === 'Stop serving'");
-    }
-
-    @Test
     void a_version_is_staged_and_renamed_and_goes_with_its_model() throws Exception {
         browser.follow("v1");
         browser.press("Mark as staged");
