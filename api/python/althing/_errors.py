@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
@@ -77,4 +78,5 @@ def refusal(problem: Mapping[str, Any]) -> Refused:
     name = "not-found" if problem.get("rule") == "unknown-name" else problem["type"].rpartition("/")[2]
     kind = NotPermitted if problem["status"] in (401, 403) else kinds.get(name, Refused)
     remedy = ". Make a new Client with a valid token, as Client(token=...) or in ALTHING_TOKEN" if problem["status"] == 401 else ""
-    return kind("\n".join(map(printable, f"{problem['detail']}{remedy}".split("\n"))), problem)
+    detail = re.sub(r"add --regions (\S+)$", lambda option: f"add regions={option[1].split(',')}", str(problem["detail"]))
+    return kind("\n".join(map(printable, f"{detail}{remedy}".split("\n"))), problem)

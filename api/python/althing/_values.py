@@ -124,7 +124,7 @@ def _builtin(value: Any) -> Any:
         return float(f"{value.tolist():.7g}") if value.tolist() % 1 else value.tolist()
     labels = list(value.keys()) if dtype and hasattr(value, "keys") else []
     numbered = all(isinstance(label, Real) and label == place for place, label in enumerate(labels))
-    if type(value) is dict or (not numbered and len(set(labels)) == len(labels)):
+    if isinstance(value, dict) or (not numbered and len(set(labels)) == len(labels)):
         return {_builtin(name): _builtin(each) for name, each in dict(value).items()}
     if dtype.startswith(_LOSSY):
         value = list(value.to_numpy() if dtype.startswith("float") and hasattr(value, "to_numpy") else value)

@@ -14,6 +14,7 @@ import unittest
 import urllib.error
 import urllib.request
 import uuid
+from collections import OrderedDict
 from decimal import Decimal
 from enum import Enum
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -380,6 +381,13 @@ class ClientTest(unittest.TestCase):
         lineage = {"parameters": parameters}
         version = self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES, lineage=lineage, wait=False)
         self.assertEqual({name: str(value) for name, value in parameters.items()}, version.lineage["parameters"])
+
+    def test_a_parameter_that_is_a_kind_of_dict_is_written_like_a_dict(self):
+        self.assertEqual("{'b': 1}", str(_values._builtin(OrderedDict(b=1))))
+
+    def test_a_limited_token_is_told_the_argument_and_not_the_commands_option(self):
+        refused = _errors.refusal({"type": "not-permitted", "status": 403, "detail": "To do it in yours, add --regions eu,us"})
+        self.assertEqual("To do it in yours, add regions=['eu', 'us']", str(refused))
 
     def test_examples_have_whole_numbers_for_integers_and_correct_an_outputs_dimensions(self):
         schema = {side: [{"name": "x", "datatype": "INT64", "shape": [-1]}] for side in ("inputs", "outputs")}
