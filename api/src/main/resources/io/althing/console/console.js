@@ -647,6 +647,13 @@ async function signOut(button) {
   button.textContent = 'Sign out failed; try again';
 }
 
+// the dialog opens under the pointer, where the second click of a double click would change one of its choices
+let clickBeganInDialog = false;
+document.addEventListener('click', event => {
+  if (event.detail === 1) clickBeganInDialog = dialog.contains(event.target);
+  if (event.detail > 1 && !clickBeganInDialog && dialog.contains(event.target)) event.preventDefault();
+}, {capture: true});
+
 document.addEventListener('click', async event => {
   const button = event.target.closest('button');
   const offered = dialog.contains(button);

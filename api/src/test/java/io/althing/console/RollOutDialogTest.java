@@ -62,6 +62,17 @@ class RollOutDialogTest {
     }
 
     @Test
+    void the_double_click_that_opens_the_dialog_unticks_no_region() throws Exception {
+        String label = "document.querySelector('#ask-regions label')";
+        String click = ".dispatchEvent(new MouseEvent('click', {bubbles: true, cancelable: true, detail: %d}))";
+        browser.value("content" + click.formatted(1) + ";" + label + click.formatted(2));
+        assertThat(browser.value(label + ".control.checked").asBoolean()).isTrue();
+
+        browser.value(label + click.formatted(1));
+        assertThat(browser.value(label + ".control.checked").asBoolean()).isFalse();
+    }
+
+    @Test
     void a_quarantine_that_begins_behind_the_dialog_is_overridden_only_once_shown() throws Exception {
         region.as(Town.ADMIN).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}");
         region.as(Town.ADMIN).post("/v1/models/digits/rollback", "{\"version\": \"v1\", \"reason\": \"leaks\"}");

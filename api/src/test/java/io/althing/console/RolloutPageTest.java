@@ -54,6 +54,23 @@ class RolloutPageTest {
     }
 
     @Test
+    void a_pause_is_told_once_and_only_of_regions_that_wait_for_it() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PauseRollout(id, "INC-7"));
+        assertThat(waits(town, id)).filteredOn("paused, like ap-south"::equals).hasSize(2);
+
+        town.does(Town.OPERATOR, new Command.RollbackModel(Town.DIGITS, Optional.of(Town.V2), Optional.empty(),
+                List.of(Town.EU, Town.US), "INC-7"));
+        assertThat(waits(town, id)).noneMatch(words -> words.startsWith("paused, like"));
+    }
+
+    private static List<String> waits(Town town, RolloutId id) {
+        Journey journey = Journey.of(town.state(), town.rollout(id), StepGates.clock(town.state(), Town.NOON));
+        return journey.parts().stream().map(journey::waits).toList();
+    }
+
+    @Test
     void the_dialog_of_an_abort_says_what_regions_will_serve() {
         Town town = Town.serving();
         town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP, Town.EU), "unused"));
