@@ -108,6 +108,22 @@ class RolloutWatchTest {
     }
 
     @Test
+    void a_watch_that_prints_json_tells_a_freeze_that_began_before_it(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ID;
+            us.answer(EVENTS, 200, "").answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}").answerOnce(read, 200, """
+                    {"rollout": {"state": "running"}, "waits": {"us-east": {"rule": "frozen", "detail": "until Monday"}}}""");
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var said = new StringWriter();
+
+            Cli.run(said, "rollout", "watch", ID, "-o", "json", "--target", file.toString());
+
+            assertThat(said.toString().lines()).contains("until Monday");
+        }
+    }
+
+    @Test
     void a_first_stream_that_fails_while_reads_work_does_not_end_the_watch(@TempDir Path dir) throws Exception {
         try (var us = new FakeRegion("us-east")) {
             us.answerOnce(EVENTS, 503, "{}").answer(EVENTS, 200, "").answer("GET /v1/rollouts/" + ID, 200,
