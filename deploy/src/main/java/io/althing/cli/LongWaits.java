@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
 final class LongWaits {
     /** The one line that a rollout's table lacks. */
     static final String RECOVERY = "waiting until the regions have seen whether their users recover";
-    private static final Set<String> RULES = Set.of("frozen", "window", "person", "failing", "dependency");
+    private static final Set<String> RULES = Set.of("frozen", "window", "person", "failing", "dependency",
+            "too-many-rollouts");
     private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
     private Set<String> told = Set.of();
@@ -36,6 +37,6 @@ final class LongWaits {
         Set<String> before = told;
         told = Set.copyOf(lines.keySet());
         lines.keySet().removeAll(before);
-        return lines.values().stream().sorted().toList();
+        return lines.values().stream().distinct().sorted().toList();
     }
 }

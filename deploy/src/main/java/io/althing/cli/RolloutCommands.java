@@ -287,7 +287,7 @@ final class RolloutCommands {
                 seen.or(() -> Optional.of(before.path("rollout").path("revision").asLong())));
         if (before.has("waivable")) {
             cluster.progress(before.path("waivable").isEmpty()
-                    ? "no region has an open question, so none goes on without evidence"
+                    ? "no region has an open question, so none goes on without evidence; one that has had a setback asks again"
                     : "going on without evidence: " + Views.join(before.path("waivable")));
         }
         return exit;

@@ -42,6 +42,7 @@ public final class ControllerTurn {
     private final AtomicLong moves = new AtomicLong();
     /** How many moves there had been when nothing was due and no deadline ran: until the next a new plan would be the same. */
     private volatile long restingAt = -1;
+    private volatile long stampedTerm = -1;
 
     /** A controller that has not done anything yet. */
     public ControllerTurn(RegistryStore store, RolloutPlanner planner, ControllerSettings settings) {
@@ -93,7 +94,7 @@ public final class ControllerTurn {
     /** @param at the index the plan was made at: what was refused then is asked anew, not answered as before, once things have moved on */
     private CompletableFuture<Void> carryOut(CompletableFuture<Void> turn, Plan plan, StoreStatus status, long at) {
         var refused = new ArrayList<Plan.Reason>();
-        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        CompletableFuture<Void> done = stamp(turn, plan, status);
         for (Plan.Due due : plan.due()) {
             var asked = new Plan.Due(due.requestId() + "/" + at, due.command());
             done = done.thenCompose(before -> propose(turn, asked, status).exceptionally(failure -> {
@@ -105,6 +106,15 @@ public final class ControllerTurn {
             tell(Stream.concat(plan.reasons().stream(), refused.stream()).toList());
             return tick(turn, plan.clock() || refused.size() < plan.due().size(), status);
         });
+    }
+
+    /** The log's time stands still without a leader. Before a step it must catch up, or a region that fell silent meanwhile would get one. */
+    private CompletableFuture<Void> stamp(CompletableFuture<Void> turn, Plan plan, StoreStatus status) {
+        return stampedTerm == status.term()
+                || plan.due().stream().noneMatch(due -> due.command() instanceof Command.AdvanceRegion)
+                        ? CompletableFuture.completedFuture(null)
+                        : propose(turn, new Plan.Due("tick/" + status.term() + "/first", new Command.Tick(0)), status)
+                                .thenRun(() -> stampedTerm = status.term());
     }
 
     /** A node that takes no step forward still lets deadlines pass and gives silent regions up. Any other failure ends the turn. */

@@ -23,12 +23,15 @@ import io.althing.store.MemoryStore;
 import io.althing.store.Receipt;
 import io.althing.store.StoreFailure;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -99,6 +102,32 @@ class ControllerLoopTest {
             turns.take().join();
             assertThat(memory.read(new Consistency.Local(), state -> state.get(Table.CLOCK, Table.ONLY)).join().value())
                     .map(Clock::agreedMillis).contains(300L);
+        }
+    }
+
+    @Test
+    void a_new_leaders_first_step_is_judged_with_the_time_that_passed_without_a_leader() {
+        var registry = new Registry((key, statement, signature) -> signature.value().equals("signed " + key));
+        var now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
+        try (var memory = new MemoryStore(new NodeId("node-a"), registry, Codecs.create(), now::get)) {
+            tell(memory);
+            now.set(now.get().plusSeconds(600));
+            var logTimes = new ArrayList<Instant>();
+            var watching = new ForwardingStore(memory) {
+                @Override
+                public CompletableFuture<Receipt> proposeInTerm(Proposal proposal, long term) {
+                    return memory.read(new Consistency.Local(), state -> state.get(Table.CLOCK, Table.ONLY))
+                            .thenCompose(read -> {
+                                if (proposal.command() instanceof Command.AdvanceRegion) {
+                                    logTimes.add(read.value().orElseThrow().time());
+                                }
+                                return super.proposeInTerm(proposal, term);
+                            });
+                }
+            };
+            new ControllerTurn(watching, new RolloutPlanner(new NodeId("node-a"), PlannerSettings.defaults()),
+                    ControllerSettings.defaults(now::get, () -> 0)).take().join();
+            assertThat(logTimes).containsOnly(now.get());
         }
     }
 

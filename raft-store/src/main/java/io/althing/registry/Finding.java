@@ -20,7 +20,7 @@ public enum Finding {
     EARLY_WARNING,
     /** Small losses in several metrics add up. */
     RISK,
-    /** Something blocks the step that did not when it passed, or when a person was asked. No row keeps this, so it may be found again. */
+    /** Something blocks the step that did not when it passed, or when a person was asked. It may be found again. */
     SETBACK;
 
     /** Whether it only hints at harm, so that the policy says what it does. */

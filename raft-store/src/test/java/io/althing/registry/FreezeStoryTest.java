@@ -60,6 +60,7 @@ class FreezeStoryTest {
         town.at(MONDAY.minusSeconds(60));
         assertThat(refusedStep(id, AP, 2)).contains("frozen");
         town.at(MONDAY);
+        town.heartbeat(Town.AP);
         assertThat(town.advance(id, AP)).hasAtLeastOneElementOfType(Event.RegionAdvanced.class);
     }
 

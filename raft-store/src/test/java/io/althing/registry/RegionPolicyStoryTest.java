@@ -109,6 +109,7 @@ class RegionPolicyStoryTest {
         town.passed(id, Town.AP, true);
         assertThat(waits(town, id, Town.AP)).as("the next step needs another word").isEqualTo("window");
         town.at(Instant.parse("2026-01-01T13:00:00Z"));
+        town.heartbeat(Town.AP);
         town.advance(id, Town.AP);
     }
 
@@ -212,6 +213,7 @@ class RegionPolicyStoryTest {
         town.passed(id, Town.AP, true);
         assertThat(waits(town, id, Town.AP)).isEqualTo("lockstep");
         town.advance(id, Town.US);
+        town.heartbeat(Town.AP);
         assertThat(waits(town, id, Town.AP)).isEqualTo("nothing");
         assertThat(waits(town, id, Town.EU)).as("a later wave").isEqualTo("wave");
     }
@@ -279,6 +281,7 @@ class RegionPolicyStoryTest {
         town.passed(id, Town.AP, true);
         assertThat(waits(town, id, Town.AP)).isEqualTo("pause");
         town.passes(2_000);
+        town.heartbeat(Town.AP);
         assertThat(waits(town, id, Town.AP)).isEqualTo("nothing");
     }
 

@@ -3,6 +3,7 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.Silence;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
@@ -191,7 +192,14 @@ class RegionStoryTest {
         town.passes(15_000);
         assertThat(town.waits(id, Town.AP)).isEqualTo("silent");
 
-        town.does(Town.agent(Town.AP), new Command.SendHeartbeat(Town.AP));
-        assertThat(StepGates.next(town.state(), id, Town.AP, 1_000_000)).isEmpty();
+        town.heartbeat(Town.AP);
+        assertThat(town.waits(id, Town.AP)).as("before it could report a rollback").isEqualTo("silent");
+        town.returns(id, Town.AP);
+        assertThat(town.waits(id, Town.AP)).isEqualTo("nothing");
+
+        town.at(town.state().get(Table.CLOCK, Table.ONLY).orElseThrow().time().plusSeconds(60));
+        town.passes(1);
+        assertThat(town.waits(id, Town.AP)).as("after a pause, in which no agreed time passes").isEqualTo("silent");
+        assertThat(Silence.heartbeatDue(town.state(), Town.AP)).isPresent();
     }
 }

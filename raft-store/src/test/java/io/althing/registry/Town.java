@@ -222,7 +222,7 @@ public final class Town {
     /** Takes the region's next step, which must be open. */
     public List<Event> advance(RolloutId rollout, Region region) {
         if (waits(rollout, region).equals("silent")) {
-            does(agent(region), new Command.SendHeartbeat(region));
+            returns(rollout, region);
         }
         int step = StepGates.nextStep(state, rollout, region).orElseThrow();
         return does(CONTROLLER, new Command.AdvanceRegion(rollout, region, step));
@@ -276,6 +276,18 @@ public final class Town {
     /** The rule by which the region's next step waits, or "nothing". */
     public String waits(RolloutId rollout, Region region) {
         return StepGates.next(state, rollout, region, agreed()).map(StepGates.Wait::rule).orElse("nothing");
+    }
+
+    /** The region's agent is heard again, and the time for its news passes. */
+    public void returns(RolloutId rollout, Region region) {
+        heartbeat(region);
+        for (int second = 0; second < 30 && waits(rollout, region).equals("silent"); second++) {
+            passes(1_000);
+        }
+    }
+
+    public void heartbeat(Region region) {
+        does(agent(region), new Command.SendHeartbeat(region));
     }
 
     /** Two people declare the region absent. */

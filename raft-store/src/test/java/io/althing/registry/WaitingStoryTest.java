@@ -328,6 +328,7 @@ class WaitingStoryTest {
         town.passes(500);
         assertThat(town.waits(id, Town.AP)).isEqualTo("person");
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, ""));
+        town.heartbeat(Town.AP);
         assertThat(town.waits(id, Town.AP)).isEqualTo("nothing");
         assertThat(town.waits(id, Town.US)).isEqualTo("window");
     }

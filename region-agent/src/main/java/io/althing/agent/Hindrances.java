@@ -54,6 +54,7 @@ final class Hindrances {
     private boolean bypassed;
     /** Whether the agent itself saw nobody in the last check. */
     private boolean nobody;
+    private boolean nobodyAtCanary;
     private boolean checked;
     private boolean counted;
     private boolean lostValues;
@@ -101,6 +102,7 @@ final class Hindrances {
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
         nobody = came.stable().arrivals() + came.canary().arrivals() == 0;
+        nobodyAtCanary = came.canary().arrivals() == 0;
         // the first check after a restart repeats the last visits before it
         unvisited &= placed && (!checked || nobody);
         bypassed &= placed && nobody;
@@ -161,9 +163,22 @@ final class Hindrances {
                 .or(breakdown::found).or(this::silence);
     }
 
-    /** Whether the agent lacks numbers, as after its restart, and knows of no overload. That says nothing of the canary. */
-    boolean blind(Check.Totals totals) {
-        return (!counted || lostUsers(totals).isPresent()) && !room.many() && !excused.many();
+    /** Empty if the agent only lacks numbers, as after its restart. That says nothing of the canary. */
+    Optional<StepWait.Condition> condition(Check.Totals totals, AnalysisState.AnalysisResult found) {
+        if (health().compareTo(AnalysisState.Health.SUSPECTED) >= 0 || room.above(0.5) || excused.above(0.5)) {
+            return Optional.of(StepWait.Condition.FAILING);
+        }
+        if (room.many() || excused.many()) {
+            return Optional.of(room.above(0.1) || excused.above(0.1) ? StepWait.Condition.BADLY_OVERLOADED : StepWait.Condition.OVERLOADED);
+        }
+        return Optional.of(
+                found == AnalysisState.AnalysisResult.PARTIAL ? StepWait.Condition.BLOCKED : StepWait.Condition.SOUND)
+                .filter(known -> counted && lostUsers(totals).isEmpty());
+    }
+
+    /** Whether only the canary's users can show that an overload is over, and none came. */
+    boolean awaitsUsers() {
+        return nobodyAtCanary && (room.many() || excused.many());
     }
 
     private Optional<String> silence() {

@@ -103,4 +103,8 @@ final class Lease {
                             + "; add `name` to its configuration, or run `althing region forget-agent` for those that are gone");
         });
     }
+
+    boolean leads(RegionView view) {
+        return Team.of(view, name, journal).leads();
+    }
 }

@@ -134,7 +134,8 @@ public final class RegionAgent implements AutoCloseable {
             return;
         }
         session.view().ifPresent(view -> analyses.passes(now, view,
-                session.contact().linearizable() ? AgentPlan.waiting(view, now.wall()) : analyses.all().keySet()));
+                session.contact().linearizable() ? AgentPlan.waiting(view, now.wall()) : analyses.all().keySet(),
+                lease.leads(view)));
         analyses.checkIfDue(this::actual, retries, now);
         watchRecovery(now);
         Set<AgentAction> done = new HashSet<>();

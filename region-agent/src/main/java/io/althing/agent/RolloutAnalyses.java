@@ -203,9 +203,10 @@ final class RolloutAnalyses {
         return objects;
     }
 
-    /** Time passed, in which these rollouts were held up. */
-    void passes(AgentTime now, RegionView view, Set<RolloutId> held) {
-        analyses.forEach((rollout, analysis) -> analysis.passes(now, held.contains(rollout)));
+    /** Time passed, in which these rollouts were held up. A standby does not wait for users, who may never come to it again. */
+    void passes(AgentTime now, RegionView view, Set<RolloutId> held, boolean leads) {
+        analyses.forEach((rollout, analysis) -> analysis.passes(now,
+                held.contains(rollout) || (leads && analysis.awaitsUsers())));
         view.rollouts().forEach(part -> Optional.ofNullable(analyses.get(part.rollout().id()))
                 .ifPresent(analysis -> analysis.follow(part)));
     }

@@ -63,7 +63,7 @@ final class RolloutAnalysis {
     private final Hindrances hindrances;
     private final Absence absence = new Absence();
     private final AnalysisTime time;
-    private StepWait waiting = new StepWait();
+    private StepWait waiting = new StepWait(false);
     private Optional<Check> last = Optional.empty();
     private List<MetricCounts> ofLastStep = List.of();
     /** Whether the last check was taken in this step, and since the agent started. */
@@ -133,7 +133,7 @@ final class RolloutAnalysis {
                 step < 0
                         ? interrupted
                         : Optional.of(new RunningStep(step, weight, Optional.of(time.keptOfStep().toMillis()),
-                                absence.kept(), lacking().map(hindrances::kept))),
+                                absence.kept(), lacking().map(hindrances::kept), Optional.of(waiting.hadPass()).filter(had -> had))),
                 time.keptUntil());
     }
 
@@ -156,7 +156,7 @@ final class RolloutAnalysis {
         boolean first = last.isEmpty() && step < 0;
         current = false;
         boolean goesOn = interruptedIn(newStep, newWeight);
-        waiting = new StepWait();
+        waiting = new StepWait(goesOn && interrupted.flatMap(RunningStep::hadPass).orElse(false));
         time.enter(now,
                 goesOn
                         ? interrupted.flatMap(RunningStep::watchedMillis).map(Duration::ofMillis).orElse(lasted)
@@ -191,13 +191,16 @@ final class RolloutAnalysis {
 
     /** Notes whether the step waits with its pass, or for a person's answer. */
     void follow(RegionView.Part part) {
-        waiting.note(part, time.stepLasted(), () -> ofCanary(result(false)), hindrances.health());
+        waiting.note(part, time.stepLasted(), () -> condition(result(false)));
     }
 
-    private AnalysisState.AnalysisResult ofCanary(AnalysisState.AnalysisResult found) {
-        return last.map(Check::totals).filter(hindrances::blind).isPresent()
-                ? AnalysisState.AnalysisResult.NONE
-                : found;
+    private Optional<StepWait.Condition> condition(AnalysisState.AnalysisResult found) {
+        return last.flatMap(check -> hindrances.condition(check.totals(), found));
+    }
+
+    /** Whether the step has lost its pass to a peak of load, and has had no chance to pass again. */
+    boolean awaitsUsers() {
+        return waiting.lostPass() && hindrances.awaitsUsers();
     }
 
     private Duration interval() {
@@ -327,7 +330,7 @@ final class RolloutAnalysis {
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
-                waiting.state(ofCanary(found), hindrances.health()));
+                waiting.state(condition(found)));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -39,6 +39,11 @@ record Room(Visits.Count stable, Visits.Count canary, long run) {
         return canary.unanswered() >= FEW && share(canary) > Math.max(MOST, 2 * share(stable));
     }
 
+    /** Whether those are more than this share of its users. */
+    boolean above(double share) {
+        return many() && share(canary) > share;
+    }
+
     /** Why the canary must not get more traffic; empty if it may. */
     Optional<String> lacking() {
         return many()

@@ -1,42 +1,57 @@
 package io.althing.agent;
 
-import io.althing.agent.plan.AnalysisState.AnalysisResult;
-import io.althing.agent.plan.AnalysisState.Health;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.registry.rules.RegionView;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Follows a step while it waits with its pass, or for a person's answer. Not thread-safe. */
 final class StepWait {
     private Duration passedUntil = Duration.ZERO;
-    private Condition best = Condition.FAILING;
+    /** An agent that starts during a wait does not know what a person was told. */
+    private Condition best = Condition.SOUND;
+    private boolean hadPass;
+    private boolean lostPass;
 
-    /** From good to bad. */
-    private enum Condition {
-        SOUND, BLOCKED, FAILING;
-
-        static Condition of(AnalysisResult result, Health health) {
-            if (health.compareTo(Health.SUSPECTED) >= 0) {
-                return FAILING;
-            }
-            return result == AnalysisResult.PARTIAL ? BLOCKED : SOUND;
-        }
+    /** How the canary does, from good to bad. */
+    enum Condition {
+        SOUND, BLOCKED, OVERLOADED,
+        /** It turns more than a tenth of its users away. */
+        BADLY_OVERLOADED,
+        /** It fails for most of its users, or turns them away. */
+        FAILING
     }
 
-    void note(RegionView.Part part, Duration stepLasted, Supplier<AnalysisResult> result, Health health) {
+    /** @param hadPass whether the step passed before the agent started */
+    StepWait(boolean hadPass) {
+        this.hadPass = hadPass;
+    }
+
+    /** @param now empty if the agent cannot tell */
+    void note(RegionView.Part part, Duration stepLasted, Supplier<Optional<Condition>> now) {
         passedUntil = part.part().stepPassed() ? stepLasted : passedUntil;
-        if (!part.part().stepPassed() && part.asked().isEmpty()) {
+        hadPass |= part.part().stepPassed();
+        lostPass = hadPass && !part.part().stepPassed();
+        if (!part.part().stepPassed() && part.waivable().isEmpty()) {
             best = Condition.FAILING;
-        } else if (best != Condition.SOUND && result.get() != AnalysisResult.NONE) {
-            best = Collections.min(List.of(best, Condition.of(result.get(), health)));
+        } else if (best != Condition.SOUND) {
+            best = Collections.min(List.of(best, now.get().orElse(Condition.BLOCKED)));
         }
     }
 
-    AnalysisState.Waiting state(AnalysisResult result, Health health) {
-        Condition now = Condition.of(result, health);
+    boolean hadPass() {
+        return hadPass;
+    }
+
+    boolean lostPass() {
+        return lostPass;
+    }
+
+    AnalysisState.Waiting state(Optional<Condition> known) {
+        Condition now = known.orElse(Condition.SOUND);
         return new AnalysisState.Waiting(passedUntil, now != Condition.SOUND, now.compareTo(best) > 0);
     }
 }

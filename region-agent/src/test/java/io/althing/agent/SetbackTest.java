@@ -183,4 +183,129 @@ class SetbackTest extends UsersStory {
         assertThat(world.rollout(id).why()).contains("overloaded", "still without evidence");
         assertThat(world.weight(AP)).isEqualTo(5_000);
     }
+
+    private RolloutId asks(String metrics) {
+        policy(QUARTER, BRISK, metrics);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        return id;
+    }
+
+    private void waiverBringsQuestion(RolloutId id, String about) {
+        world.passes(4_000);
+        world.resumeWithoutEvidence(id);
+        world.passes(3_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+        assertThat(world.rollout(id).why()).contains(about, "--without-evidence");
+    }
+
+    @Test
+    void a_change_of_mind_waives_no_breakdown_since_the_question() {
+        users.regulars = 100;
+        RolloutId id = asks(ERRORS);
+        world.resume(id);
+        world.passes(1_000);
+        world.pause(id);
+        users.failing = 1;
+        waiverBringsQuestion(id, "the version failed for");
+    }
+
+    @Test
+    void a_waiver_does_not_cover_a_breakdown_that_began_with_a_restart() {
+        users.regulars = 100;
+        RolloutId id = asks(ERRORS);
+        users.failing = 1;
+        world.station(AP).restart();
+        waiverBringsQuestion(id, "the version failed for");
+    }
+
+    @Test
+    void a_waiver_of_labels_does_not_cover_an_overload() {
+        users.labelsOfAnotherKind = true;
+        RolloutId id = asks(ERRORS + "," + ACCURACY);
+        users.turnedAway = 0.3;
+        waiverBringsQuestion(id, "overloaded");
+    }
+
+    @Test
+    void a_plain_resume_goes_on_measuring_after_a_peak_during_the_question() {
+        users.regulars = 100;
+        RolloutId id = asks(ERRORS);
+        users.turnedAway = 0.9;
+        world.until("outdated", () -> world.rollout(id).why().contains("setback"));
+        users.turnedAway = 0;
+        world.resume(id);
+        world.passes(10_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_peak_before_a_night_without_users_rolls_nothing_back(boolean restart) {
+        under("rollback");
+        RolloutId id = passes();
+        users.turnedAway = 0.7;
+        world.until("withdrawn", () -> !world.part(id, AP).stepPassed());
+        int usual = users.perTick;
+        users.perTick = 0;
+        users.turnedAway = 0;
+        world.passes(5_000);
+        if (restart) {
+            world.station(AP).restart();
+        }
+        world.passes(40_000);
+        users.perTick = usual;
+        world.until("passed again", () -> world.part(id, AP).stepPassed());
+    }
+
+    @Test
+    void nor_does_it_if_only_a_user_of_the_stable_version_calls_in_that_night() {
+        policy(steps("{setWeight: 5}, {pause: {}}"),
+                "interval: 1s, minSampleSize: 30, maxDuration: 30s, onInconclusive: rollback",
+                "{name: error_rate, kind: rate, bad: increase, critical: true}");
+        RolloutId id = rollsOutFor(8);
+        users.turnedAway = 0.7;
+        world.passes(3_000);
+        assertThat(world.part(id, AP).stepPassed()).isFalse();
+        users.turnedAway = 0;
+        users.regulars = 1;
+        users.perTick = 1;
+        world.passes(40_000);
+        assertThat(world.weight(AP)).isEqualTo(500);
+    }
+
+    @Test
+    void a_waiver_of_a_slight_overload_does_not_cover_a_heavy_one() {
+        under("pause");
+        users.regulars = 1000;
+        RolloutId id = passes();
+        users.turnedAway = 0.05;
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        users.turnedAway = 0.4;
+        world.passes(5_000);
+        world.resumeWithoutEvidence(id);
+        world.passes(3_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+    }
+
+    @Test
+    void an_agent_that_starts_after_an_outage_is_not_given_the_canary_that_it_has_rolled_back() {
+        under("pause");
+        RolloutId id = passes();
+        freeze(id, 65);
+        promote(id);
+        var station = world.station(AP);
+        station.link.now(FakeLink.Trouble.DOWN);
+        world.passes(70_000);
+
+        station.host.loaded.clear();
+        station.host.busy = true;
+        station.restart();
+        station.link.now(FakeLink.Trouble.NONE);
+        world.passes(5_000);
+        station.host.busy = false;
+        station.host.catchUp();
+        world.until("the rollback", () -> world.state(id) == Rollout.State.ROLLED_BACK);
+        assertThat(world.serves(AP, V1)).isTrue();
+    }
 }

@@ -82,8 +82,9 @@ final class WeeksAgents {
                     .or(() -> serving(state, region, model.name(), now, willing))
                     .or(() -> judging(state, region, model.name(), willing));
         }
-        boolean urgent = Silence.warning(state, region).isPresent() && Silence.heartbeatDue(state, region).isPresent();
-        if (urgent || (command.isEmpty() && dice.chance(0.01))) {
+        boolean due = Silence.heartbeatDue(state, region).isPresent();
+        boolean urgent = due && Silence.warning(state, region).isPresent();
+        if (urgent || (command.isEmpty() && (due || dice.chance(0.01)))) {
             command = Optional.of(new Command.SendHeartbeat(region));
         }
         return command.map(said -> Ask.of(Callers.agent(region), said));

@@ -56,7 +56,7 @@ final class Evolution {
             }
             case Event.AgentsChanged e -> {
             }
-            case Event.RegionHeard e -> RegionEvolution.heard(draft, e.region());
+            case Event.RegionHeard e -> RegionEvolution.heard(draft, e.region(), at);
             case Event.LocalRollbackReported e -> LocalRollbacks.reported(draft, e);
             case Event.TokenIssued e -> draft.put(Table.TOKENS, e.token().sha256().value(), e.token());
             case Event.TokenRevoked e -> draft.delete(Table.TOKENS, e.sha256().value());
@@ -173,7 +173,7 @@ final class Evolution {
         long former = Silence.limit(draft);
         PolicyEvolution.committed(draft, event, at);
         if (FeatureLevel.agreed(draft) >= FeatureLevel.REGIONS && Silence.limit(draft) < former) {
-            Regions.all(draft).forEach(region -> RegionEvolution.heard(draft, region));
+            Regions.all(draft).forEach(region -> RegionEvolution.heard(draft, region, at));
         }
     }
 
@@ -187,7 +187,7 @@ final class Evolution {
             CatalogEvolution.begun(draft);
         }
         if (reached.isEmpty() && event.level() >= FeatureLevel.REGIONS) {
-            draft.all(Table.REGIONS, "").forEach(region -> RegionEvolution.heard(draft, region.region()));
+            draft.all(Table.REGIONS, "").forEach(region -> RegionEvolution.heard(draft, region.region(), at));
         }
     }
 

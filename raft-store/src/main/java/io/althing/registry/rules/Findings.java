@@ -86,14 +86,15 @@ final class Findings {
         };
     }
 
-    /** A setback outdates the step's pass, and a question that a person has yet to answer. */
+    /** A setback outdates the step's pass, and a question that a person may yet answer with a waiver. */
     private static Outcome setback(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
             String what) {
-        if (place.rollout().state() == Rollout.State.PAUSED && place.part().phase() == RegionRollout.Phase.CANARY
-                && Questions.asks(context.state(), place.part())) {
+        boolean asked = place.part().phase() == RegionRollout.Phase.CANARY
+                && Questions.current(context.state(), place, context.at().time()).isPresent();
+        if (asked && place.rollout().state() == Rollout.State.PAUSED) {
             return postpone(context, command, what);
         }
-        return place.part().stepPassed()
+        return asked || place.part().stepPassed()
                 ? found(context, command, Event.FindingEffect.POSTPONED).accepted()
                 : DecisionContext.notNow("not-at-step", command.region() + " has not passed its present step");
     }

@@ -69,13 +69,15 @@ public final class Questions {
                 .filter(place -> asks(state, place.part()) || measuring(state, place, at));
     }
 
-    static boolean asks(RegistryState state, RegionRollout part) {
-        return asked(state, part).isPresent();
+    private static boolean asks(RegistryState state, RegionRollout part) {
+        return of(state, part).filter(question -> question.measuresUntil().isEmpty()).isPresent();
     }
 
-    /** The finding that a person has yet to answer. */
-    static Optional<Finding> asked(RegistryState state, RegionRollout part) {
-        return of(state, part).filter(question -> question.measuresUntil().isEmpty()).map(Question::finding);
+    /** The finding that a person may answer with a waiver. */
+    static Optional<Finding> current(RegistryState state, RolloutSteps.Place place, Instant at) {
+        return of(state, place.part()).map(Question::finding)
+                .filter(finding -> finding != Finding.SETBACK
+                        && (asks(state, place.part()) || measuring(state, place, at)));
     }
 
     /** Each of them gets its policy's {@code maxDuration} again. */
@@ -88,7 +90,8 @@ public final class Questions {
 
     /** The regions that would go on without evidence. An answer to one region's question is not meant for another that is still measuring. */
     public static List<Region> waivable(RegistryState state, Rollout rollout, Instant at) {
-        List<RegionRollout> parts = undecided(state, rollout, at).map(RolloutSteps.Place::part).toList();
+        List<RegionRollout> parts = undecided(state, rollout, at).filter(place -> current(state, place, at).isPresent())
+                .map(RolloutSteps.Place::part).toList();
         List<RegionRollout> asking = parts.stream().filter(part -> asks(state, part)).toList();
         return (asking.isEmpty()
                 && (FeatureLevel.agreed(state) < FeatureLevel.QUESTIONS || RolloutSteps.pausedByPersonAlone(rollout))
@@ -98,9 +101,16 @@ public final class Questions {
                 .map(RegionRollout::region).toList();
     }
 
+    /** A region whose question a setback has outdated gets no more time, and so asks again. */
     static List<Event> waive(DecisionContext context, Rollout rollout) {
-        return waivable(context.state(), rollout, context.at().time()).stream()
-                .<Event>map(region -> new Event.EvidenceWaived(rollout.id(), region)).toList();
+        Instant at = context.at().time();
+        return Stream.<Event>concat(
+                waivable(context.state(), rollout, at).stream()
+                        .map(region -> new Event.EvidenceWaived(rollout.id(), region)),
+                undecided(context.state(), rollout, at).filter(place -> current(context.state(), place, at).isEmpty())
+                        .map(place -> new Event.AnalysisExtended(rollout.id(), place.part().region(),
+                                context.agreed())))
+                .toList();
     }
 
     static void asked(Draft draft, Event.FindingReported event) {
@@ -111,8 +121,8 @@ public final class Questions {
 
     static void outdated(Draft draft, Event.FindingReported event) {
         String key = Table.key(event.rollout(), event.region());
-        draft.get(Table.QUESTIONS, key).filter(question -> question.measuresUntil().isEmpty())
-                .ifPresent(open -> draft.delete(Table.QUESTIONS, key));
+        draft.get(Table.QUESTIONS, key).ifPresent(q -> draft.put(Table.QUESTIONS, key,
+                new Question(q.rollout(), q.region(), q.step(), Finding.SETBACK, q.measuresUntil())));
     }
 
     static void extended(Draft draft, Event.AnalysisExtended event) {

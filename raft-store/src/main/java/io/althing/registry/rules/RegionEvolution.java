@@ -29,11 +29,11 @@ final class RegionEvolution {
     static void returned(Draft draft, Event.RegionReturned event, Applied at) {
         draft.update(Table.REGIONS, event.region().value(),
                 r -> r.onHold(false, event.why(), at.index()).declared(Optional.empty(), at.index()));
-        heard(draft, event.region());
+        heard(draft, event.region(), at);
     }
 
-    static void heard(Draft draft, Region region) {
-        draft.put(Table.HEARTBEATS, region.value(), new Heartbeat(region, Silence.now(draft)));
+    static void heard(Draft draft, Region region, Applied at) {
+        draft.put(Table.HEARTBEATS, region.value(), Silence.heartbeat(draft, region, at.time()));
     }
 
     /** Its parts of rollouts, its votes and its journal marks stay. */

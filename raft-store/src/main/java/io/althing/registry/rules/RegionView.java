@@ -92,11 +92,11 @@ public record RegionView(Region region, String clusterId, long index, long agree
      * @param extendedUntil agreed time, milliseconds, while a person gives the analysis more time than its policy does
      * @param frozen the freeze that holds the region up
      * @param lacking the dependency that the region's canary waits for, in words
-     * @param asked the region's finding that a person has yet to answer
+     * @param waivable the region's finding that a person may answer with a waiver
      */
     public record Part(Rollout rollout, RegionRollout part, RegionPolicy policy, Optional<Finding> again,
             Optional<Long> extendedUntil, Optional<FreezeId> frozen, Optional<String> lacking,
-            Optional<Finding> asked) {
+            Optional<Finding> waivable) {
         /** A part that follows its policy alone. */
         public Part(Rollout rollout, RegionRollout part, RegionPolicy policy) {
             this(rollout, part, policy, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
@@ -184,7 +184,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
                         Freezes.holding(state, place.rollout(), place.part(), now).map(Freeze::id),
                         Optional.of(place).filter(own -> own.part().phase() == RegionRollout.Phase.CANARY)
                                 .flatMap(own -> Dependencies.wait(state, own)).map(StepGates.Wait::detail),
-                        Questions.asked(state, place.part())))
+                        Questions.current(state, place, now)))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The global policy's {@code maxConcurrentRollouts}. */
@@ -47,7 +48,21 @@ final class RolloutLimit {
         return running < most
                 ? Optional.empty()
                 : Optional.of(DecisionContext.notNow("too-many-rollouts",
-                        running + " rollouts are in flight and global.yaml allows " + most + remedy));
+                        running + " rollouts are in flight and global.yaml allows " + most
+                                + queue(context, running - most + 1) + remedy));
+    }
+
+    /** Ending one of those that have begun would only let a queued one take its place. */
+    private static String queue(DecisionContext context, long toEnd) {
+        RegistryState state = context.state();
+        String queued = approved(state).filter(rollout -> wait(state, rollout).isPresent() && !frozen(context, rollout))
+                .limit(MOST_FROZEN).map(rollout -> rollout.model().value()).collect(Collectors.joining(", "));
+        return queued.isEmpty() ? "" : ", so " + toEnd + " must end first; those of " + queued + " have not begun";
+    }
+
+    private static boolean frozen(DecisionContext context, Rollout rollout) {
+        return Rollbacks.parts(context.state(), rollout).stream()
+                .anyMatch(part -> Freezes.holding(context.state(), rollout, part, context.at().time()).isPresent());
     }
 
     /** More rollouts than the limit may be due when a freeze ends, so a rollout's first step waits for room. */
@@ -65,8 +80,7 @@ final class RolloutLimit {
 
     private static long frozenBeforeFirstStep(DecisionContext context) {
         RegistryState state = context.state();
-        return approved(state).filter(rollout -> !begun(state, rollout) && Rollbacks.parts(state, rollout).stream()
-                .anyMatch(part -> Freezes.holding(state, rollout, part, context.at().time()).isPresent()))
+        return approved(state).filter(rollout -> !begun(state, rollout) && frozen(context, rollout))
                 .limit(MOST_FROZEN).count();
     }
 

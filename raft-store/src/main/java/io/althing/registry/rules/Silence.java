@@ -24,6 +24,9 @@ public final class Silence {
     /** Agents read the registry every few seconds, so no shorter silence means anything. */
     static final long SHORTEST_MILLIS = 10_000;
     private static final int HEARTBEATS_WITHIN = 10;
+    /** So a heartbeat is overdue before an agent with the default {@code partition.after} rolls its canary back. */
+    private static final long LONGEST_GAP_MILLIS = 30_000;
+    private static final String SILENT = "silent";
 
     private Silence() {}
 
@@ -65,11 +68,14 @@ public final class Silence {
 
     /** A name for the heartbeat that the region should send now; empty if none is due. */
     public static Optional<String> heartbeatDue(RegistryState state, Region region) {
+        long every = every(state);
         return state.get(Table.REGIONS, region.value()).filter(r -> FeatureLevel.agreed(state) >= FeatureLevel.REGIONS)
                 .filter(r -> r.absent()
                         ? r.declaration().isEmpty()
-                        : millis(state, region) >= limit(state) / HEARTBEATS_WITHIN)
-                .map(r -> r.revision() + "-" + heard(state, region));
+                        : millis(state, region) >= every
+                                || (elapsed(state, region) >= every && awaited(state).contains(region)))
+                .map(r -> r.revision() + "-" + heard(state, region)
+                        + heardAt(state, region).map(at -> "-" + at.toEpochMilli()).orElse(""));
     }
 
     /** For people, once a region has missed a few heartbeats. */
@@ -84,14 +90,43 @@ public final class Silence {
                                 : ""));
     }
 
-    /** A region whose heartbeat is overdue may have rolled its canary back, or seen it fail, since it passed its step. */
+    /**
+     * A region whose heartbeat is overdue may have rolled its canary back, or seen it fail, since it passed its step. Its first heartbeat may come
+     * long before that news, as while a restarted agent loads its models.
+     */
     static Optional<StepGates.Wait> overdue(RegistryState state, RolloutSteps.Place place) {
         Region region = place.part().region();
-        return FeatureLevel.agreed(state) >= FeatureLevel.SETBACKS
-                && millis(state, region) >= limit(state) / HEARTBEATS_WITHIN + SHORTEST_MILLIS
-                        ? StepGates.wait("silent", region + " takes its next step once its agent is heard from; to "
-                                + StepGates.leave(state, place))
-                        : Optional.empty();
+        if (FeatureLevel.agreed(state) < FeatureLevel.SETBACKS) {
+            return Optional.empty();
+        }
+        if (overdue(state, Math.max(millis(state, region), elapsed(state, region)))) {
+            return StepGates.wait(SILENT,
+                    region + " takes its next step once its agent is heard from; to " + StepGates.leave(state, place));
+        }
+        return state.get(Table.HEARTBEATS, region.value()).flatMap(Heartbeat::returned)
+                .filter(returned -> returned > place.part().stepSince())
+                .map(returned -> returned + every(state) - now(state)).filter(left -> left > 0)
+                .map(left -> new StepGates.Wait(SILENT, region + " was silent, and has " + Math.ceilDiv(left, 1000)
+                        + " s more to report what happened to its canary meanwhile"));
+    }
+
+    private static boolean overdue(RegistryState state, long silentMillis) {
+        return silentMillis >= every(state) + SHORTEST_MILLIS;
+    }
+
+    /** The row of a region that is heard now. */
+    static Heartbeat heartbeat(RegistryState state, Region region, Instant at) {
+        if (FeatureLevel.agreed(state) < FeatureLevel.SETBACKS) {
+            return new Heartbeat(region, now(state), Optional.empty(), Optional.empty());
+        }
+        return new Heartbeat(region, now(state), Optional.of(at), state.get(Table.HEARTBEATS, region.value())
+                .flatMap(last -> overdue(state, millis(state, region)) ? Optional.of(now(state)) : last.returned()));
+    }
+
+    /** Milliseconds between two heartbeats. */
+    private static long every(RegistryState state) {
+        long share = limit(state) / HEARTBEATS_WITHIN;
+        return FeatureLevel.agreed(state) < FeatureLevel.SETBACKS ? share : Math.min(share, LONGEST_GAP_MILLIS);
     }
 
     static long limit(RegistryState state) {
@@ -109,5 +144,15 @@ public final class Silence {
 
     private static long heard(RegistryState state, Region region) {
         return state.get(Table.HEARTBEATS, region.value()).map(Heartbeat::agreedMillis).orElse(0L);
+    }
+
+    private static Optional<Instant> heardAt(RegistryState state, Region region) {
+        return state.get(Table.HEARTBEATS, region.value()).flatMap(Heartbeat::at);
+    }
+
+    /** By the log's time alone: the clock of whoever asks may be wrong. */
+    private static long elapsed(RegistryState state, Region region) {
+        Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
+        return heardAt(state, region).map(at -> now.toEpochMilli() - at.toEpochMilli()).orElse(0L);
     }
 }

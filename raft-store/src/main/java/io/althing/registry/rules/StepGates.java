@@ -71,8 +71,15 @@ public final class StepGates {
     public static Optional<Wait> told(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
                 .flatMap(place -> Freezes.beside(state, place, wait, now.time())
-                        .or(() -> Questions.failing(state, place, wait)))
+                        .or(() -> Questions.failing(state, place, wait)).or(() -> withoutPass(place, wait)))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
+    }
+
+    /** A person's word alone does not move a region whose step has not passed, or has lost its pass. */
+    private static Optional<Wait> withoutPass(RolloutSteps.Place place, Wait wait) {
+        return wait.rule().equals(PERSON) && !place.part().stepPassed()
+                ? wait(PERSON, wait.detail() + " (the step has yet to pass its analysis, too)")
+                : Optional.empty();
     }
 
     /** What the registry's clock would say if it were asked now: the time of the log never goes back, so it may be ahead of the wall clock. */
@@ -114,7 +121,8 @@ public final class StepGates {
                     ? new StartGates(state, place, now.agreedMillis()).next()
                     : Optional.empty()).or(() -> RolloutLimit.wait(state, place.rollout()));
         }
-        return rolledBackByAgent(state, place).or(() -> step(state, place, now.agreedMillis()));
+        return rolledBackByAgent(state, place).or(() -> step(state, place, now.agreedMillis()))
+                .or(() -> Silence.overdue(state, place));
     }
 
     /** A step that was passed before stays passed until the region reports the rollback, which waits for the agent's silence if it has died. */
@@ -351,7 +359,7 @@ public final class StepGates {
             return wait("promote-evidence", at + " waits for evidence that harm is within its promote bounds"
                     + orLeave(state, place));
         }
-        return lockstep(state, place).or(() -> Silence.overdue(state, place));
+        return lockstep(state, place);
     }
 
     /** Whether the region's next step gives all users the version, and harm is not yet shown to be within the promote bounds. */

@@ -69,9 +69,8 @@ final class AnalysisPlan {
         boolean blocked = state.waiting().blocked()
                 || (state.early() == AnalysisState.AnalysisResult.DOUBTFUL && !letGo(part));
         boolean waived = letGo(part) && !promotes(part.policy());
-        boolean news = part.part().stepPassed() && !waived && part.asked().isEmpty()
-                ? blocked
-                : state.waiting().worsened() && (part.part().stepPassed() || part.asked().isPresent());
+        boolean news = (part.part().stepPassed() && !waived && blocked)
+                || (state.waiting().worsened() && (part.part().stepPassed() || part.waivable().isPresent()));
         return news && state.result() != AnalysisState.AnalysisResult.ROLLBACK
                 && (now.team().leads() || RollCallPlan.holdsUp(part, state))
                         ? FindingPlan.tell(now, part, Finding.SETBACK, state.words())

@@ -57,7 +57,7 @@ public record Team(Optional<String> name, String journal, RegionAgents agents) {
         return name.isEmpty();
     }
 
-    boolean leads() {
+    public boolean leads() {
         return alone() || role() == Role.LEADER;
     }
 
