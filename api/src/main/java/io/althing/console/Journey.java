@@ -58,7 +58,8 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
     /** What the region waits for. The reason of a pause is long, and the same for all regions. */
     public String waits(Part part) {
         return parts.stream()
-                .filter(any -> rollout.state() == Rollout.State.PAUSED && part.waits().contains("the rollout is paused: " + rollout.why()))
+                .filter(any -> rollout.state() == Rollout.State.PAUSED
+                        && part.waits().contains("the rollout is paused: " + rollout.why()))
                 .filter(other -> other.waits().equals(part.waits())).findFirst().filter(first -> !first.equals(part))
                 .map(first -> "paused, like " + first.region()).orElse(part.waits());
     }

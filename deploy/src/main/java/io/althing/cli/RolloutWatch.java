@@ -99,7 +99,9 @@ final class RolloutWatch {
                     now.json().path("parts").valueStream().filter(part -> part.path("step").asInt() < 0)
                             .forEach(part -> notBegun.add(Views.text(part, "region")));
                     showWhole(now, served);
-                    begun.stream().filter(wait -> wait.equals(LongWaits.RECOVERY) || (cluster.json() && ended.isEmpty())).forEach(cluster::progress);
+                    begun.stream()
+                            .filter(wait -> wait.equals(LongWaits.RECOVERY) || (cluster.json() && ended.isEmpty()))
+                            .forEach(cluster::progress);
                 } else {
                     begun.forEach(cluster::progress);
                 }

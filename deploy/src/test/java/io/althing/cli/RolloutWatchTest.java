@@ -111,8 +111,10 @@ class RolloutWatchTest {
     void a_watch_that_prints_json_tells_a_freeze_that_began_before_it(@TempDir Path dir) throws Exception {
         try (var us = new FakeRegion("us-east")) {
             String read = "GET /v1/rollouts/" + ID;
-            us.answer(EVENTS, 200, "").answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}").answerOnce(read, 200, """
-                    {"rollout": {"state": "running"}, "waits": {"us-east": {"rule": "frozen", "detail": "until Monday"}}}""");
+            us.answer(EVENTS, 200, "").answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}").answerOnce(read,
+                    200,
+                    """
+                            {"rollout": {"state": "running"}, "waits": {"us-east": {"rule": "frozen", "detail": "until Monday"}}}""");
             Path file = dir.resolve("endpoints.json");
             FakeRegion.endpoints(us).write(file);
             var said = new StringWriter();

@@ -169,7 +169,9 @@ final class Hindrances {
             return Optional.of(StepWait.Condition.FAILING);
         }
         if (room.many() || excused.many()) {
-            return Optional.of(room.above(0.1) || excused.above(0.1) ? StepWait.Condition.BADLY_OVERLOADED : StepWait.Condition.OVERLOADED);
+            return Optional.of(room.above(0.1) || excused.above(0.1)
+                    ? StepWait.Condition.BADLY_OVERLOADED
+                    : StepWait.Condition.OVERLOADED);
         }
         return Optional.of(
                 found == AnalysisState.AnalysisResult.PARTIAL ? StepWait.Condition.BLOCKED : StepWait.Condition.SOUND)

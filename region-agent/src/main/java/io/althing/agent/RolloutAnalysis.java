@@ -133,7 +133,8 @@ final class RolloutAnalysis {
                 step < 0
                         ? interrupted
                         : Optional.of(new RunningStep(step, weight, Optional.of(time.keptOfStep().toMillis()),
-                                absence.kept(), lacking().map(hindrances::kept), Optional.of(waiting.hadPass()).filter(had -> had))),
+                                absence.kept(), lacking().map(hindrances::kept),
+                                Optional.of(waiting.lostPass()).filter(lost -> lost))),
                 time.keptUntil());
     }
 
@@ -156,7 +157,7 @@ final class RolloutAnalysis {
         boolean first = last.isEmpty() && step < 0;
         current = false;
         boolean goesOn = interruptedIn(newStep, newWeight);
-        waiting = new StepWait(goesOn && interrupted.flatMap(RunningStep::hadPass).orElse(false));
+        waiting = new StepWait(goesOn && interrupted.flatMap(RunningStep::lostPass).orElse(false));
         time.enter(now,
                 goesOn
                         ? interrupted.flatMap(RunningStep::watchedMillis).map(Duration::ofMillis).orElse(lasted)

@@ -25,9 +25,10 @@ final class StepWait {
         FAILING
     }
 
-    /** @param hadPass whether the step passed before the agent started */
-    StepWait(boolean hadPass) {
-        this.hadPass = hadPass;
+    /** @param lostPass whether the step lost its pass before the agent started */
+    StepWait(boolean lostPass) {
+        this.hadPass = lostPass;
+        this.lostPass = lostPass;
     }
 
     /** @param now empty if the agent cannot tell */
@@ -40,10 +41,6 @@ final class StepWait {
         } else if (best != Condition.SOUND) {
             best = Collections.min(List.of(best, now.get().orElse(Condition.BLOCKED)));
         }
-    }
-
-    boolean hadPass() {
-        return hadPass;
     }
 
     boolean lostPass() {
