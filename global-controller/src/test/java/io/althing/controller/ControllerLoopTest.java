@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -108,10 +107,11 @@ class ControllerLoopTest {
     @Test
     void a_new_leaders_first_step_is_judged_with_the_time_that_passed_without_a_leader() {
         var registry = new Registry((key, statement, signature) -> signature.value().equals("signed " + key));
-        var now = new AtomicReference<>(Instant.parse("2026-01-01T00:00:00Z"));
-        try (var memory = new MemoryStore(new NodeId("node-a"), registry, Codecs.create(), now::get)) {
+        var seconds = new AtomicLong(Town.NOON.getEpochSecond());
+        InstantSource now = () -> Instant.ofEpochSecond(seconds.get());
+        try (var memory = new MemoryStore(new NodeId("node-a"), registry, Codecs.create(), now)) {
             tell(memory);
-            now.set(now.get().plusSeconds(600));
+            seconds.addAndGet(600);
             var logTimes = new ArrayList<Instant>();
             var watching = new ForwardingStore(memory) {
                 @Override
@@ -126,8 +126,8 @@ class ControllerLoopTest {
                 }
             };
             new ControllerTurn(watching, new RolloutPlanner(new NodeId("node-a"), PlannerSettings.defaults()),
-                    ControllerSettings.defaults(now::get, () -> 0)).take().join();
-            assertThat(logTimes).containsOnly(now.get());
+                    ControllerSettings.defaults(now, () -> 0)).take().join();
+            assertThat(logTimes).containsOnly(now.instant());
         }
     }
 
