@@ -40,6 +40,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -192,7 +193,8 @@ public final class ConsoleResource implements Resource {
         return page.with(figures, read(state -> RolloutPage.ballots(state, rollout, story)),
                 Shares.of(rows, story, api.clock().instant()),
                 story.reversed().stream().limit(STORY)
-                        .map(entry -> StoryLine.within(Happened.of(entry), entry, subjects)).toList());
+                        .map(entry -> StoryLine.within(StoryLine.words(entry, Set.of(), subjects), entry, subjects))
+                        .toList());
     }
 
     private PostmortemPage postmortem(PageLayout layout, RolloutRows rows) {

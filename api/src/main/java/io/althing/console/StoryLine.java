@@ -6,11 +6,13 @@ import io.althing.history.Happened;
 import io.althing.history.LogEntry;
 import io.althing.registry.Event;
 import io.althing.registry.RollbackVoteId;
+import io.althing.registry.RolloutId;
 import io.althing.registry.VersionRef;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An entry of the audit log in words, with links to the models, versions, rollouts, votes and policy sets that it speaks of. */
@@ -50,9 +52,39 @@ public record StoryLine(Happened entry, List<Link> links) {
                         "/console/rollouts/" + id)));
         // each of a node's activities names its own model
         boolean ofNode = entry.events(Event.OfNode.class).findAny().isPresent();
-        return new StoryLine(Happened.of(entry).about(ofNode ? Set.of() : models),
+        return new StoryLine(words(entry, models, subjects).about(ofNode ? Set.of() : models),
                 Stream.of(models.stream().limit(MOST).map(model -> new Link(model, "/console/models/" + model)),
                         versions, rollouts, votes(entry, subjects), policies(entry)).flatMap(each -> each).toList());
+    }
+
+    /** A rollout's sentences name its version if the entry speaks of another one, too. */
+    static Happened words(LogEntry entry, Set<String> models, RolloutSubjects subjects) {
+        Function<Event, Optional<RolloutSubjects.Subject>> subject = event -> rollout(event)
+                .flatMap(id -> subjects.of(id.value()));
+        long versions = entry.events().stream().flatMap(event -> switch (event) {
+            case Event.ModelRolledBack e ->
+                Stream.of(new RolloutSubjects.Subject(e.model().value(), e.version().value()));
+            case Event.RolloutRequested e ->
+                Stream.of(new RolloutSubjects.Subject(e.model().value(), e.version().value()));
+            default -> subject.apply(event).stream();
+        }).distinct().count();
+        return versions > 1 || models.size() > 1
+                ? Happened.of(entry,
+                        event -> subject.apply(event).map(own -> own.model() + " " + own.version() + ": ").orElse(""))
+                : Happened.of(entry);
+    }
+
+    /** The rollout of an event that may share its entry with another rollout's. */
+    private static Optional<RolloutId> rollout(Event event) {
+        return switch (event) {
+            case Event.RolloutApproved e -> Optional.of(e.rollout());
+            case Event.RolloutMoved e -> Optional.of(e.rollout());
+            case Event.RegionAdvanced e -> Optional.of(e.rollout());
+            case Event.RegionRolledBack e -> Optional.of(e.rollout());
+            case Event.RegionRecovery e -> Optional.of(e.rollout());
+            case Event.RegionExcused e -> Optional.of(e.rollout());
+            default -> Optional.empty();
+        };
     }
 
     /** For entries about several models, whose fields do not tell which version is whose. */

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +34,12 @@ public record Happened(long auditIndex, Instant time, Optional<Region> region, S
 
     /** The entry in words. */
     public static Happened of(LogEntry entry) {
-        List<String> words = Words.ofEntry(entry.events());
+        return of(entry, event -> "");
+    }
+
+    /** @param label what an event's sentence begins with */
+    public static Happened of(LogEntry entry, Function<Event, String> label) {
+        List<String> words = Words.ofEntry(entry.events(), label);
         return new Happened(entry.auditIndex(), entry.time(), region(entry), entry.who(),
                 words.isEmpty() ? List.of(entry.entry().action().replace('-', ' ')) : words);
     }

@@ -115,21 +115,27 @@ public final class Words {
 
     /** A sentence for each event that has one; a reason that several share stands in the first. A vote's result is no reason, and a node's activities are unrelated. */
     public static List<String> of(List<Event> events) {
-        return sentences(events, Words::of);
+        return sentences(events, Words::of, event -> "");
     }
 
-    private static List<String> sentences(List<Event> events, Function<Event, Optional<String>> sentence) {
+    private static List<String> sentences(List<Event> events, Function<Event, Optional<String>> sentence,
+            Function<Event, String> label) {
         List<String> lines = new ArrayList<>();
         events.forEach(event -> sentence.apply(event)
                 .map(words -> event instanceof Event.RollbackVoteSettled || event instanceof Event.OfNode
                         ? words
                         : unsaid(words, lines))
-                .ifPresent(lines::add));
+                .ifPresent(words -> lines.add(label.apply(event) + words)));
         return lines;
     }
 
     /** The sentences for all events of an entry. Only a region whose traffic changes is rolled back, and an abort does not name the others. */
     public static List<String> ofEntry(List<Event> events) {
+        return ofEntry(events, event -> "");
+    }
+
+    /** @param label what an event's sentence begins with */
+    public static List<String> ofEntry(List<Event> events, Function<Event, String> label) {
         boolean abort = events.stream()
                 .anyMatch(event -> event instanceof Event.RolloutMoved e && e.state() == Rollout.State.ABORTED);
         Set<String> said = new HashSet<>();
@@ -144,8 +150,8 @@ public final class Words {
             return (moved || left.gradual() || left.watching()
                     ? of(event)
                     : Optional.of(left.region() + " leaves the rollout" + ofRollback(left.why())))
-                    .filter(words -> (moved || !abort) && said.add(words));
-        });
+                    .filter(words -> (moved || !abort) && said.add(label.apply(event) + words));
+        }, label);
     }
 
     /** A rollback without the regions whose users did not have the version. */

@@ -2,19 +2,41 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.audit.entry.RolloutSubjects;
+import io.althing.codec.AuditEntryCodec;
+import io.althing.history.LogEntry;
 import io.althing.page.Words;
 import io.althing.registry.Activity;
+import io.althing.registry.Applied;
 import io.althing.registry.Event;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HistoryLinesTest {
     private static Event refused(String what) {
         return new Activity(Activity.Kind.ATTEMPTS_REFUSED, Optional.of("ann"), Optional.empty(), what + ": 403", 1,
                 Town.NOON, Town.NOON).event();
+    }
+
+    @Test
+    void an_entry_about_two_versions_says_which_one_was_promoted() {
+        Town town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)), global -> global);
+        town.live(Town.V2);
+        town.rollout(Town.V3);
+        Sha256 none = Sha256.of("");
+        var entry = new LogEntry(0,
+                new AuditEntryCodec.Entry(new Applied(0, Town.NOON, Town.NOON), "", Town.OPERATOR, "",
+                        town.last(), List.of(), none, none));
+
+        assertThat(StoryLine.words(entry, Set.of("digits"), id -> Optional.of(
+                new RolloutSubjects.Subject("digits", town.rollout(new RolloutId(id)).version().value()))).what())
+                .contains("digits v2: us-east promoted");
     }
 
     @Test
