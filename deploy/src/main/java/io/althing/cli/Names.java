@@ -26,7 +26,7 @@ final class Names {
         name(line, VersionId.class, VersionId::new);
         name(line, Dependency.class, Dependency::new);
         name(line, AliasName.class, AliasName::new);
-        name(line, Region.class, Region::new);
+        name(line, Region.class, text -> new Region(text.strip()));
         name(line, RolloutId.class, RolloutId::new);
         name(line, FreezeId.class, FreezeId::new);
         name(line, RollbackVoteId.class, RollbackVoteId::new);

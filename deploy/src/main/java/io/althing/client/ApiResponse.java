@@ -46,9 +46,10 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         }
     }
 
-    /** This answer, unless it confirms a change and is cut short: without a length, a connection that breaks looks like the body's end. */
+    /** This answer, unless it is cut short: without a length, a connection that breaks looks like the body's end. */
     ApiResponse whole() throws IOException {
-        if (toChange && ok() && status != NO_CONTENT && headers.firstValue("Content-Length").isEmpty()
+        boolean object = toChange || (body.length > 0 && body[0] == '{');
+        if (object && ok() && status != NO_CONTENT && headers.firstValue("Content-Length").isEmpty()
                 && headers.firstValue("Content-Type").filter(type -> type.contains("json")).isPresent()
                 && document().isEmpty()) {
             throw new IOException("the answer is cut short");

@@ -25,6 +25,13 @@ class ApiResponseTest {
     }
 
     @Test
+    void a_read_that_is_cut_short_is_a_broken_connection_and_no_refusal() {
+        ApiResponse cut = withoutLength("{\"name\":");
+        assertThatThrownBy(new ApiResponse("us-east", 200, cut.headers(), cut.body(), false)::whole)
+                .isInstanceOf(IOException.class);
+    }
+
+    @Test
     void a_read_reports_the_lost_quorum_of_a_node_rather_than_the_proxy_of_a_dead_one() {
         var node = new ApiResponse("eu", 503,
                 HttpHeaders.of(Map.of("Althing-Region", List.of("eu")), (name, value) -> true), new byte[0], false);
