@@ -54,7 +54,8 @@ final class Hindrances {
     private boolean bypassed;
     /** Whether the agent itself saw nobody in the last check. */
     private boolean nobody;
-    private boolean nobodyAtCanary;
+    /** Whether the canary turned nobody away in the last check, and failed nobody. */
+    private boolean calm;
     private boolean checked;
     private boolean counted;
     private boolean lostValues;
@@ -102,7 +103,7 @@ final class Hindrances {
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
         nobody = came.stable().arrivals() + came.canary().arrivals() == 0;
-        nobodyAtCanary = came.canary().arrivals() == 0;
+        calm = came.canary().unanswered() + came.canary().failed() + windows.canary().errors() == 0;
         // the first check after a restart repeats the last visits before it
         unvisited &= placed && (!checked || nobody);
         bypassed &= placed && nobody;
@@ -163,8 +164,13 @@ final class Hindrances {
                 .or(breakdown::found).or(this::silence);
     }
 
-    /** Empty if the agent only lacks numbers, as after its restart. That says nothing of the canary. */
-    Optional<StepWait.Condition> condition(Check.Totals totals, AnalysisState.AnalysisResult found) {
+    /**
+     * Empty if the agent only lacks numbers, as after its restart. That says nothing of the canary.
+     *
+     * @param unreported whether one version's requests have ceased to be counted
+     */
+    Optional<StepWait.Condition> condition(Check.Totals totals, AnalysisState.AnalysisResult found,
+            boolean unreported) {
         if (health().compareTo(AnalysisState.Health.SUSPECTED) >= 0 || room.above(0.5) || excused.above(0.5)) {
             return Optional.of(StepWait.Condition.FAILING);
         }
@@ -175,12 +181,12 @@ final class Hindrances {
         }
         return Optional.of(
                 found == AnalysisState.AnalysisResult.PARTIAL ? StepWait.Condition.BLOCKED : StepWait.Condition.SOUND)
-                .filter(known -> counted && lostUsers(totals).isEmpty());
+                .filter(known -> counted && !unreported && withoutLatencies().isEmpty() && lostUsers(totals).isEmpty());
     }
 
-    /** Whether only the canary's users can show that an overload is over, and none came. */
+    /** Whether an overload or a breakdown may be over, but too few users have come to show it. */
     boolean awaitsUsers() {
-        return nobodyAtCanary && (room.many() || excused.many());
+        return calm && (room.many() || excused.many() || health().compareTo(AnalysisState.Health.SUSPECTED) >= 0);
     }
 
     private Optional<String> silence() {

@@ -196,10 +196,11 @@ final class RolloutAnalysis {
     }
 
     private Optional<StepWait.Condition> condition(AnalysisState.AnalysisResult found) {
-        return last.flatMap(check -> hindrances.condition(check.totals(), found));
+        return last.flatMap(
+                check -> hindrances.condition(check.totals(), found, absence.lacking(check.totals()).isPresent()));
     }
 
-    /** Whether the step has lost its pass to a peak of load, and has had no chance to pass again. */
+    /** Whether the step has lost its pass to a peak of load or of failures, and has had no chance to pass again. */
     boolean awaitsUsers() {
         return waiting.lostPass() && hindrances.awaitsUsers();
     }

@@ -13,6 +13,8 @@ final class StepWait {
     private Duration passedUntil = Duration.ZERO;
     /** An agent that starts during a wait does not know what a person was told. */
     private Condition best = Condition.SOUND;
+    /** An answer covers what the question said, also if that has gone and come again. */
+    private boolean asked;
     private boolean hadPass;
     private boolean lostPass;
 
@@ -36,11 +38,13 @@ final class StepWait {
         passedUntil = part.part().stepPassed() ? stepLasted : passedUntil;
         hadPass |= part.part().stepPassed();
         lostPass = hadPass && !part.part().stepPassed();
-        if (!part.part().stepPassed() && part.waivable().isEmpty()) {
+        boolean asks = !part.part().stepPassed() && part.waivable().isPresent();
+        if (!part.part().stepPassed() && !asks) {
             best = Condition.FAILING;
-        } else if (best != Condition.SOUND) {
+        } else if (best != Condition.SOUND && !(asks && asked)) {
             best = Collections.min(List.of(best, now.get().orElse(Condition.BLOCKED)));
         }
+        asked = asks;
     }
 
     boolean lostPass() {

@@ -308,4 +308,46 @@ class SetbackTest extends UsersStory {
         world.until("the rollback", () -> world.state(id) == Rollout.State.ROLLED_BACK);
         assertThat(world.serves(AP, V1)).isTrue();
     }
+
+    @Test
+    void short_failures_before_a_night_without_users_roll_nothing_back() {
+        under("rollback");
+        RolloutId id = passes();
+        users.failing = 1;
+        world.until("withdrawn", () -> !world.part(id, AP).stepPassed());
+        users.perTick = 0;
+        world.passes(70_000);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_step_keeps_its_pass_while_a_metrics_server_counts_only_one_version() {
+        var prometheus = new ScrapedGateways();
+        prometheus.counting = Observations.Counting.REQUESTS;
+        users.foreignRouter = true;
+        users.prometheus = Optional.of(prometheus);
+        world.station(AP).restart();
+        under("rollback");
+        users.reported = false;
+        users.regulars = 0;
+        RolloutId id = rollsOutFor(8);
+        prometheus.countsStable = false;
+        world.passes(130_000);
+        assertThat(world.part(id, AP).stepPassed()).isTrue();
+    }
+
+    @Test
+    void a_waiver_covers_an_overload_that_has_gone_and_come_again() {
+        under("pause");
+        users.regulars = 0;
+        users.turnedAway = 0.05;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        users.turnedAway = 0;
+        world.passes(8_000);
+        users.turnedAway = 0.05;
+        world.passes(8_000);
+        world.resumeWithoutEvidence(id);
+        assertThat(world.part(id, AP).stepPassed()).isTrue();
+    }
 }

@@ -91,7 +91,7 @@ final class Findings {
             String what) {
         boolean asked = place.part().phase() == RegionRollout.Phase.CANARY
                 && Questions.current(context.state(), place, context.at().time()).isPresent();
-        if (asked && place.rollout().state() == Rollout.State.PAUSED) {
+        if (asked && place.rollout().state() == Rollout.State.PAUSED && Questions.asks(context.state(), place.part())) {
             return postpone(context, command, what);
         }
         return asked || place.part().stepPassed()

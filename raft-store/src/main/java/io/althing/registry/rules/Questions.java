@@ -69,7 +69,7 @@ public final class Questions {
                 .filter(place -> asks(state, place.part()) || measuring(state, place, at));
     }
 
-    private static boolean asks(RegistryState state, RegionRollout part) {
+    static boolean asks(RegistryState state, RegionRollout part) {
         return of(state, part).filter(question -> question.measuresUntil().isEmpty()).isPresent();
     }
 
@@ -88,28 +88,29 @@ public final class Questions {
                 .toList();
     }
 
-    /** The regions that would go on without evidence. An answer to one region's question is not meant for another that is still measuring. */
+    /** The regions that would go on without evidence. */
     public static List<Region> waivable(RegistryState state, Rollout rollout, Instant at) {
-        List<RegionRollout> parts = undecided(state, rollout, at).filter(place -> current(state, place, at).isPresent())
-                .map(RolloutSteps.Place::part).toList();
-        List<RegionRollout> asking = parts.stream().filter(part -> asks(state, part)).toList();
-        return (asking.isEmpty()
+        return addressed(state, rollout, at).stream().filter(place -> current(state, place, at).isPresent())
+                .map(place -> place.part().region()).toList();
+    }
+
+    /** An answer to one region's question is not meant for another that is still measuring. */
+    private static List<RolloutSteps.Place> addressed(RegistryState state, Rollout rollout, Instant at) {
+        List<RolloutSteps.Place> places = undecided(state, rollout, at).toList();
+        List<RolloutSteps.Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
+        return asking.isEmpty()
                 && (FeatureLevel.agreed(state) < FeatureLevel.QUESTIONS || RolloutSteps.pausedByPersonAlone(rollout))
-                        ? parts
-                        : asking)
-                .stream()
-                .map(RegionRollout::region).toList();
+                        ? places
+                        : asking;
     }
 
     /** A region whose question a setback has outdated gets no more time, and so asks again. */
     static List<Event> waive(DecisionContext context, Rollout rollout) {
         Instant at = context.at().time();
-        return Stream.<Event>concat(
-                waivable(context.state(), rollout, at).stream()
-                        .map(region -> new Event.EvidenceWaived(rollout.id(), region)),
-                undecided(context.state(), rollout, at).filter(place -> current(context.state(), place, at).isEmpty())
-                        .map(place -> new Event.AnalysisExtended(rollout.id(), place.part().region(),
-                                context.agreed())))
+        return addressed(context.state(), rollout, at).stream()
+                .<Event>map(place -> current(context.state(), place, at).isPresent()
+                        ? new Event.EvidenceWaived(rollout.id(), place.part().region())
+                        : new Event.AnalysisExtended(rollout.id(), place.part().region(), context.agreed()))
                 .toList();
     }
 
