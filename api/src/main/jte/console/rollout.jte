@@ -4,6 +4,7 @@
 @import io.althing.registry.RollbackVote
 @param RolloutPage page
 !{var rollout = page.journey().rollout();}
+!{var leaves = rollout.state() == io.althing.registry.Rollout.State.ROLLING_BACK;}
 @template.console.layout(layout = page.layout(), subject = rollout.model() + " " + rollout.version(), content = @`
 <h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span>@if(page.journey().title().isPresent()) <small>${page.journey().title().get()}</small>@endif</h1>
 <p class="lead">${rollout.why()}</p>
@@ -18,12 +19,12 @@
 <button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-ends="${page.onStart()}" data-required="${page.needsReason(action)}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
 @if(page.recall().isEmpty())<p class="note">Its version was renamed or deleted.</p>
-@elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().wordsElsewhere(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>
+@elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${leaves ? page.recall().get().words(rollout.version()) : page.recall().get().wordsElsewhere(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>
 @elseif(page.reach() == RolloutPage.Reach.MAY_RETURN && page.recall().get().regions().isEmpty())<button type="button" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${page.recall().get().quarantineWords(rollout.version())}" disabled="${!page.recall().get().allowed()}">Quarantine</button>@endif
 </div>
 @if(!page.exits().isEmpty())<details id="one-region"><summary>Take one region out</summary>
 @template.console.regionButtons(model = rollout.model().value(), buttons = page.exits())</details>@endif
-@if(page.recall().isPresent() && !page.recall().get().served().contains(rollout.version()))<p class="note">No region is to serve ${rollout.version().value()} now.@if(!page.recall().get().stopped()) To roll back what is served (${page.recall().get().servedNames()}), open <a href="/console/models/${rollout.model().value()}">the model's page</a>.@endif</p>@endif
+@if(!leaves && page.recall().isPresent() && !page.recall().get().served().contains(rollout.version()))<p class="note">No region is to serve ${rollout.version().value()} now.@if(!page.recall().get().stopped()) To roll back what is served (${page.recall().get().servedNames()}), open <a href="/console/models/${rollout.model().value()}">the model's page</a>.@endif</p>@endif
 @for(String words : page.whoMay())<p class="note">${words}</p>@endfor
 @if(!page.whoMay().isEmpty())<p class="note">To act with another token, sign in with it. A cluster of <code>althing up</code> has one for each role in its <code>tokens.json</code>.</p>@endif
 <section aria-labelledby="regions"><h2 id="regions">Regions</h2>@template.console.journey(journey = page.journey())

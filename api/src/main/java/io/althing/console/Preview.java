@@ -99,10 +99,10 @@ record Preview(RegistryState state, Actor reader) {
             case Outcome.Accepted accepted -> {
                 var back = events(accepted, Event.ModelRolledBack.class).filter(event -> event.model().equals(model))
                         .findFirst();
-                String moves = targets(accepted).collect(Collectors.groupingBy(this::serves, LinkedHashMap::new,
+                String moves = (targets(accepted).collect(Collectors.groupingBy(this::serves, LinkedHashMap::new,
                         Collectors.mapping(target -> target.region().value(), Collectors.joining(", "))))
                         .entrySet().stream().map(alike -> alike.getValue() + alike.getKey())
-                        .collect(Collectors.joining(" "));
+                        .collect(Collectors.joining(" ")) + hurried(accepted)).strip();
                 yield " As of now"
                         + back.filter(event -> version.isEmpty()).map(event -> " that is " + event.version()).orElse("")
                         + ": "
@@ -113,6 +113,15 @@ record Preview(RegistryState state, Actor reader) {
                         + (version.isEmpty() && moves.isEmpty() && served(model) ? ANOTHER : "");
             }
         };
+    }
+
+    /** A rollback in steps has its target already, so its hurry changes none. */
+    private String hurried(Outcome.Accepted accepted) {
+        return events(accepted, Event.RegionRolledBack.class)
+                .filter(back -> state.get(Table.REGION_ROLLOUTS, Table.key(back.rollout(), back.region()))
+                        .filter(RegionRollout::gradual).isPresent())
+                .map(back -> " " + back.region() + " will finish its rollback at once, not in steps.").distinct()
+                .collect(Collectors.joining());
     }
 
     /** A canary can always go back, but a rollback without a name passes over one that has had no users. */

@@ -5,8 +5,10 @@ import io.althing.audit.entry.RolloutSubjects;
 import io.althing.history.Happened;
 import io.althing.history.LogEntry;
 import io.althing.registry.Event;
+import io.althing.registry.ModelName;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
+import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
 import java.util.List;
 import java.util.Map;
@@ -59,19 +61,14 @@ public record StoryLine(Happened entry, List<Link> links) {
 
     /** A rollout's sentences name its version if the entry speaks of another one, too. */
     static Happened words(LogEntry entry, Set<String> models, RolloutSubjects subjects) {
-        Function<Event, Optional<RolloutSubjects.Subject>> subject = event -> rollout(event)
-                .flatMap(id -> subjects.of(id.value()));
+        Function<Event, Optional<VersionRef>> subject = event -> rollout(event).flatMap(id -> subjects.of(id.value()))
+                .map(own -> new VersionRef(new ModelName(own.model()), new VersionId(own.version())));
         long versions = entry.events().stream().flatMap(event -> switch (event) {
-            case Event.ModelRolledBack e ->
-                Stream.of(new RolloutSubjects.Subject(e.model().value(), e.version().value()));
-            case Event.RolloutRequested e ->
-                Stream.of(new RolloutSubjects.Subject(e.model().value(), e.version().value()));
+            case Event.ModelRolledBack e -> Stream.of(new VersionRef(e.model(), e.version()));
+            case Event.RolloutRequested e -> Stream.of(new VersionRef(e.model(), e.version()));
             default -> subject.apply(event).stream();
         }).distinct().count();
-        return versions > 1 || models.size() > 1
-                ? Happened.of(entry,
-                        event -> subject.apply(event).map(own -> own.model() + " " + own.version() + ": ").orElse(""))
-                : Happened.of(entry);
+        return versions > 1 || models.size() > 1 ? Happened.of(entry, subject) : Happened.of(entry);
     }
 
     /** The rollout of an event that may share its entry with another rollout's. */

@@ -3,6 +3,7 @@ package io.althing.history;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Region;
+import io.althing.registry.VersionRef;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,12 +35,12 @@ public record Happened(long auditIndex, Instant time, Optional<Region> region, S
 
     /** The entry in words. */
     public static Happened of(LogEntry entry) {
-        return of(entry, event -> "");
+        return of(entry, event -> Optional.empty());
     }
 
-    /** @param label what an event's sentence begins with */
-    public static Happened of(LogEntry entry, Function<Event, String> label) {
-        List<String> words = Words.ofEntry(entry.events(), label);
+    /** @param subject the version with which an event's sentence begins */
+    public static Happened of(LogEntry entry, Function<Event, Optional<VersionRef>> subject) {
+        List<String> words = Words.ofEntry(entry.events(), subject);
         return new Happened(entry.auditIndex(), entry.time(), region(entry), entry.who(),
                 words.isEmpty() ? List.of(entry.entry().action().replace('-', ' ')) : words);
     }

@@ -12,6 +12,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.TagText;
 import io.althing.registry.VersionId;
+import io.althing.registry.VersionRef;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -131,11 +132,13 @@ public final class Words {
 
     /** The sentences for all events of an entry. Only a region whose traffic changes is rolled back, and an abort does not name the others. */
     public static List<String> ofEntry(List<Event> events) {
-        return ofEntry(events, event -> "");
+        return ofEntry(events, event -> Optional.empty());
     }
 
-    /** @param label what an event's sentence begins with */
-    public static List<String> ofEntry(List<Event> events, Function<Event, String> label) {
+    /** @param subject the version with which an event's sentence begins */
+    public static List<String> ofEntry(List<Event> events, Function<Event, Optional<VersionRef>> subject) {
+        Function<Event, String> label = event -> subject.apply(event)
+                .map(own -> own.model() + " " + own.version() + ": ").orElse("");
         boolean abort = events.stream()
                 .anyMatch(event -> event instanceof Event.RolloutMoved e && e.state() == Rollout.State.ABORTED);
         Set<String> said = new HashSet<>();
@@ -144,7 +147,8 @@ public final class Words {
                 return of(withoutSpared(event, events));
             }
             boolean moved = events.stream().anyMatch(
-                    other -> other instanceof Event.TargetChanged target && target.region().equals(left.region()))
+                    other -> other instanceof Event.TargetChanged target && target.region().equals(left.region())
+                            && subject.apply(left).stream().allMatch(own -> own.model().equals(target.model())))
                     && events.stream().noneMatch(other -> other instanceof Event.ServingStopped stop
                             && stop.regions().contains(left.region()));
             return (moved || left.gradual() || left.watching()

@@ -9,10 +9,12 @@ import io.althing.page.Words;
 import io.althing.registry.Activity;
 import io.althing.registry.Applied;
 import io.althing.registry.Event;
+import io.althing.registry.ModelName;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.VersionRef;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +39,16 @@ class HistoryLinesTest {
         assertThat(StoryLine.words(entry, Set.of("digits"), id -> Optional.of(
                 new RolloutSubjects.Subject("digits", town.rollout(new RolloutId(id)).version().value()))).what())
                 .contains("digits v2: us-east promoted");
+    }
+
+    @Test
+    void a_change_of_another_model_in_the_region_makes_no_rollback_of_a_request() {
+        var left = new Event.RegionRolledBack(new RolloutId("0".repeat(26)), Town.EU, false, false, 0, "");
+        var other = new Event.TargetChanged(new ModelName("fraud"), Town.EU, Optional.of(Town.V1), Optional.empty(),
+                "");
+
+        assertThat(Words.ofEntry(List.of(left, other), event -> Optional.of(new VersionRef(Town.DIGITS, Town.V2))))
+                .contains("digits v2: eu-west leaves the rollout");
     }
 
     @Test

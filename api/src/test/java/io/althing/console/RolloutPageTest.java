@@ -10,6 +10,7 @@ import io.althing.registry.FreezeId;
 import io.althing.registry.Papers;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
@@ -68,6 +69,22 @@ class RolloutPageTest {
     private static List<String> waits(Town town, RolloutId id) {
         Journey journey = Journey.of(town.state(), town.rollout(id), StepGates.clock(town.state(), Town.NOON));
         return journey.parts().stream().map(journey::waits).toList();
+    }
+
+    @Test
+    void the_dialog_of_a_rollback_says_that_it_hurries_one_in_steps() {
+        Town town = Town.serving(p -> new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(),
+                p.gates(), new RegionPolicy.Rollback(2_000, List.of(500, 0)), p.partition(), p.accepts()), g -> g);
+        RolloutId id = town.rollout(Town.V2, Town.AP);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        var vote = new RollbackVoteId(town.ulid());
+        Command.OpenRollbackVote failed = Papers.failedAnalysis(town, vote, id, Town.AP);
+        town.does(Town.agent(Town.AP), new Command.OpenRollbackVote(vote, id, Town.AP, failed.evidence(),
+                "latency rose", true, failed.checkCounts(), failed.journal(), failed.signature()));
+
+        assertThat(Recall.of(town.state(), Town.DIGITS, FRAME).words(Town.V2))
+                .contains("ap-south will finish its rollback at once").doesNotContain("no region changes");
     }
 
     @Test
