@@ -163,7 +163,7 @@ final class ModelCommands {
             @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)") List<String> regions)
             throws InterruptedException {
         ObjectNode body = JsonNodes.object().put("reason", reason);
-        List<String> asked = Optional.ofNullable(regions).orElse(List.of());
+        List<String> asked = Optional.ofNullable(regions).orElse(List.of()).stream().map(String::strip).toList();
         asked.forEach(body.withArray("regions")::add);
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/stop", body).withKey(UUID.randomUUID().toString());
         ApiClient client = cluster.client("operator").connectedFirst();

@@ -61,7 +61,7 @@ final class TokenCommands {
                 .put("expires", end.toString());
         all(roles).forEach(role -> body.withArray("roles").add(role.name()));
         all(models).stream().map(String::strip).forEach(body.withArray("models")::add);
-        all(regions).forEach(body.withArray("regions")::add);
+        all(regions).stream().map(String::strip).forEach(body.withArray("regions")::add);
         JsonNode issued = cluster.client("admin").need(ApiRequest.put(PATH + "/" + Sha256.of(token), body)
                 .withKey(UUID.randomUUID().toString())).json();
         return cluster.print(((ObjectNode) issued.deepCopy()).put("token", token), (json, out) -> out.println(name

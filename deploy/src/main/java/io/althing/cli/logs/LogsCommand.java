@@ -86,6 +86,7 @@ public final class LogsCommand implements Callable<Integer> {
     private Map<String, Path> files() {
         Path file = ClusterOptions.chosen(target, context).target();
         Endpoints endpoints = Endpoints.read(file);
+        regions = regions.stream().map(String::strip).toList();
         regions.forEach(endpoints::region);
         Path home = new ClusterHome(file).path();
         List<String> all = endpoints.regions().stream().map(Endpoints.RegionEndpoint::region).toList();
