@@ -23,14 +23,20 @@ class RegionMomentsTest {
 
     @Test
     void a_shorter_limit_of_silence_counts_from_its_activation() {
-        town.rollout(Town.V2);
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        town.passed(id, Town.AP, true);
+        town.at(Town.NOON.plusSeconds(25));
         town.passes(25_000);
         town.does(Town.ADMIN,
                 new Command.ProposeGlobalPolicy(lostAfter(20_000), Blob.of("20s".getBytes(StandardCharsets.UTF_8))));
         town.does(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
         Town.REGIONS.forEach(r -> town.does(Town.agent(r), Papers.accept(r, 2, 2)));
         town.refused(Town.CONTROLLER, new Command.GiveUpRegion(Town.AP));
-        town.passes(20_000);
+        town.passes(5_000);
+        assertThat(town.waits(id, Town.AP)).as("the region has not been heard").isEqualTo("silent");
+        town.passes(15_000);
         town.does(Town.CONTROLLER, new Command.GiveUpRegion(Town.AP));
     }
 

@@ -56,6 +56,8 @@ final class Hindrances {
     private boolean nobody;
     /** Whether the canary turned nobody away in the last check, and failed nobody. */
     private boolean calm;
+    /** Whether too many of the canary's users got stable's answer in this step, and it had none in the last check. */
+    private boolean replacedEarlier;
     private boolean checked;
     private boolean counted;
     private boolean lostValues;
@@ -95,9 +97,10 @@ final class Hindrances {
         unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
-        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking)
-                .or(() -> visits.map(Visits::canaryInStep).flatMap(this::replaced))
-                .or(() -> visits.map(Visits::canaryVisits).flatMap(this::replaced))
+        Optional<String> replaced = visits.map(Visits::canaryInStep).flatMap(this::replaced)
+                .or(() -> visits.map(Visits::canaryVisits).flatMap(this::replaced));
+        replacedEarlier = replaced.isPresent() && came.canary().arrivals() == 0;
+        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(() -> replaced)
                 .or(() -> came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed()));
         noteLabels(windows);
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
@@ -186,7 +189,8 @@ final class Hindrances {
 
     /** Whether an overload or a breakdown may be over, but too few users have come to show it. */
     boolean awaitsUsers() {
-        return calm && (room.many() || excused.many() || health().compareTo(AnalysisState.Health.SUSPECTED) >= 0);
+        return calm && (replacedEarlier || room.many() || excused.many()
+                || health().compareTo(AnalysisState.Health.SUSPECTED) >= 0);
     }
 
     private Optional<String> silence() {

@@ -134,7 +134,7 @@ final class RolloutAnalysis {
                         ? interrupted
                         : Optional.of(new RunningStep(step, weight, Optional.of(time.keptOfStep().toMillis()),
                                 absence.kept(), lacking().map(hindrances::kept),
-                                Optional.of(waiting.lostPass()).filter(lost -> lost))),
+                                lacking().map(why -> waiting.hadPass()).filter(had -> had))),
                 time.keptUntil());
     }
 

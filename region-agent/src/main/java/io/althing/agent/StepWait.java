@@ -47,6 +47,10 @@ final class StepWait {
         asked = asks;
     }
 
+    boolean hadPass() {
+        return hadPass;
+    }
+
     boolean lostPass() {
         return lostPass;
     }

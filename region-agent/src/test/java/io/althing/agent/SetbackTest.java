@@ -13,6 +13,7 @@ import io.althing.registry.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -249,7 +250,6 @@ class SetbackTest extends UsersStory {
         int usual = users.perTick;
         users.perTick = 0;
         users.turnedAway = 0;
-        world.passes(5_000);
         if (restart) {
             world.station(AP).restart();
         }
@@ -349,5 +349,42 @@ class SetbackTest extends UsersStory {
         world.passes(8_000);
         world.resumeWithoutEvidence(id);
         assertThat(world.part(id, AP).stepPassed()).isTrue();
+    }
+
+    @Test
+    void users_who_got_the_stable_answer_before_a_night_without_users_roll_nothing_back() {
+        policy(MANUAL, "interval: 1s, minSampleSize: 30, maxDuration: 30s, onInconclusive: rollback",
+                "{name: error_rate, kind: rate, bad: increase, critical: true},"
+                        + " {name: bought, kind: rate, bad: decrease, labelWindow: 3s}");
+        users.regulars = 200;
+        users.fallback = true;
+        users.buying = Map.of(V1, 0.3, V2, 0.3);
+        RolloutId id = rollsOutFor(20);
+        users.failing = 1;
+        world.passes(5_000);
+        users.failing = 0;
+        world.passes(4_000);
+        assertThat(world.part(id, AP).stepPassed()).isFalse();
+        users.perTick = 0;
+        world.passes(40_000);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_standby_without_users_gives_no_lost_pass_back_after_a_waiver() throws IOException {
+        under("pause");
+        users.regulars = 1000;
+        standby().users().perTick = 0;
+        RolloutId id = passes();
+        users.turnedAway = 0.05;
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        world.resumeWithoutEvidence(id);
+        world.passes(2_000);
+        users.turnedAway = 0.9;
+        world.until("withdrawn", () -> !world.part(id, AP).stepPassed());
+
+        world.station(AP).down = true;
+        world.passes(20_000);
+        assertThat(world.part(id, AP).stepPassed()).isFalse();
     }
 }

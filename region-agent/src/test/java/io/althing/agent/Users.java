@@ -25,6 +25,8 @@ final class Users {
     private static final int REMEMBERED = 100_000;
 
     int perTick = 40;
+    /** As the gateway does: the stable version answers for a canary that fails. */
+    boolean fallback;
     /** How many there are; 0 if none comes twice. */
     int regulars;
     /** Shares of the new version's requests. */
@@ -98,7 +100,7 @@ final class Users {
         }
         telemetry.arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout), Optional.of(arm)))
                 .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed && failuresReported, 2_000_000,
-                        Optional.of(version).filter(answers -> !lost),
+                        Optional.of(fallback && (failed || away) ? V1 : version).filter(answers -> !lost),
                         failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), RequestMetrics.NONE,
                         new RequestOutcome.Part(!away, 0, split.canary())));
         double bought = random.nextDouble() < buying.getOrDefault(choice.version(), 0.0) ? 1 : 0;

@@ -173,7 +173,7 @@ final class Evolution {
         long former = Silence.limit(draft);
         PolicyEvolution.committed(draft, event, at);
         if (FeatureLevel.agreed(draft) >= FeatureLevel.REGIONS && Silence.limit(draft) < former) {
-            Regions.all(draft).forEach(region -> RegionEvolution.heard(draft, region, at));
+            Regions.all(draft).forEach(region -> RegionEvolution.countsAnew(draft, region));
         }
     }
 

@@ -36,6 +36,13 @@ final class RegionEvolution {
         draft.put(Table.HEARTBEATS, region.value(), Silence.heartbeat(draft, region, at.time()));
     }
 
+    /** The region's time until it becomes absent begins again. It has not been heard, so a step that waits for it goes on waiting. */
+    static void countsAnew(Draft draft, Region region) {
+        Optional<Heartbeat> last = draft.get(Table.HEARTBEATS, region.value());
+        draft.put(Table.HEARTBEATS, region.value(), new Heartbeat(region, Silence.now(draft),
+                last.flatMap(Heartbeat::at), last.flatMap(Heartbeat::returned)));
+    }
+
     /** Its parts of rollouts, its votes and its journal marks stay. */
     static void removed(Draft draft, Region region, Applied at) {
 

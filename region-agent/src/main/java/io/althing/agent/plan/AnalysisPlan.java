@@ -83,7 +83,9 @@ final class AnalysisPlan {
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
         boolean let = letGo(part) && !promotable;
         boolean sound = state.result().sound() || (let && state.result() == AnalysisState.AnalysisResult.DOUBTFUL);
-        boolean seen = let || convinces(part, state);
+        // an agent without users has not seen the end of what took a pass back
+        boolean blind = state.waiting().passedUntil().isPositive() && state.stepCanary() == 0;
+        boolean seen = (let && !blind) || convinces(part, state);
         RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
         boolean later = evidence.check() > part.part().lastCheck();
         if (!news || !sound || !seen || !later || !paused(now, part, state) || now.held(part.rollout())
