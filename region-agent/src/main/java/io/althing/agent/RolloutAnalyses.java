@@ -203,10 +203,10 @@ final class RolloutAnalyses {
         return objects;
     }
 
-    /** Time passed, in which these rollouts were held up. A standby does not wait for users, who may never come to it again. */
+    /** Time passed, in which these rollouts were held up. */
     void passes(AgentTime now, RegionView view, Set<RolloutId> held, boolean leads) {
         analyses.forEach((rollout, analysis) -> analysis.passes(now,
-                held.contains(rollout) || (leads && analysis.awaitsUsers())));
+                held.contains(rollout) || analysis.awaitsUsers(leads)));
         view.rollouts().forEach(part -> Optional.ofNullable(analyses.get(part.rollout().id()))
                 .ifPresent(analysis -> analysis.follow(part)));
     }

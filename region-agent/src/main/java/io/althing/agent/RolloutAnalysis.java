@@ -55,14 +55,13 @@ final class RolloutAnalysis {
         }
     }
 
-    private static final int HALF = 5_000;
-
     private final Subject subject;
     private final CanaryAnalysis analysis;
     private final CheckHistory history;
     private final Hindrances hindrances;
     private final Absence absence = new Absence();
     private final AnalysisTime time;
+    private final BanditWeight bandit;
     private StepWait waiting = new StepWait(false);
     private Optional<Check> last = Optional.empty();
     private List<MetricCounts> ofLastStep = List.of();
@@ -78,8 +77,6 @@ final class RolloutAnalysis {
     private long nextCheck;
     private boolean closed;
     private Optional<String> mirrored = Optional.empty();
-    private int chosen = HALF;
-    private long chosenAt;
 
     /** @param earlierChecks checks of this rollout that were reported by somebody who does not remember them */
     RolloutAnalysis(Subject subject, long earlierChecks) {
@@ -92,6 +89,7 @@ final class RolloutAnalysis {
         this.analysis = analysis;
         this.history = new CheckHistory(subject, checks, earlierChecks);
         this.hindrances = new Hindrances(subject, labels);
+        this.bandit = new BanditWeight(analysis, interval());
         this.time = new AnalysisTime(analysis, PolicyTraits.awaited(subject.policy()));
     }
 
@@ -170,8 +168,7 @@ final class RolloutAnalysis {
         nextCheck = now.nanos() + interval().toNanos();
         if (goesOn) {
             settleAt = Optional.of(nextCheck);
-            chosenAt = now.nanos() - interval().toNanos();
-            explored().ifPresent(explore -> choose(explore, now));
+            explored().ifPresent(explore -> bandit.choose(explore, now));
         } else {
             settleAt = first
                     ? Optional.empty()
@@ -200,9 +197,13 @@ final class RolloutAnalysis {
                 check -> hindrances.condition(check.totals(), found, absence.lacking(check.totals()).isPresent()));
     }
 
-    /** Whether the step has lost its pass to a peak of load or of failures, and has had no chance to pass again. */
-    boolean awaitsUsers() {
-        return waiting.lostPass() && hindrances.awaitsUsers();
+    /**
+     * Whether the step has lost its pass to a peak of load or of failures, and has had no chance to pass again. Users may never come to a
+     * standby again, so it waits for them only where the end of its time would roll the canary back.
+     */
+    boolean awaitsUsers(boolean leads) {
+        return waiting.lostPass() && hindrances.awaitsUsers()
+                && (leads || subject.policy().analysis().onInconclusive() == RegionPolicy.OnInconclusive.ROLLBACK);
     }
 
     private Duration interval() {
@@ -251,14 +252,6 @@ final class RolloutAnalysis {
         return PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Explore.class);
     }
 
-    /** Chooses a weight by what the check showed, once an interval; in whole percents, since many routers know no finer. */
-    private void choose(RegionPolicy.Step.Explore explore, AgentTime now) {
-        if (now.since(chosenAt).toMillis() >= subject.policy().analysis().intervalMillis()) {
-            chosenAt = now.nanos();
-            chosen = StepStart.FULL / 100 * (int) Math.round(100 * analysis.better(explore.metric()));
-        }
-    }
-
     Hindrances hindrances() {
         return hindrances;
     }
@@ -294,7 +287,7 @@ final class RolloutAnalysis {
         note(check);
         current = true;
         nextCheck = due(now) ? now.nanos() + interval().toNanos() : nextCheck;
-        explored().ifPresent(explore -> choose(explore, now));
+        explored().ifPresent(explore -> bandit.chooseIfDue(explore, now));
         if (settleAt.filter(at -> now.nanos() >= at).isPresent()) {
             settleAt = Optional.empty();
             analysis.declare(declared());
@@ -328,7 +321,7 @@ final class RolloutAnalysis {
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 back.filter(harm -> !harm.critical()).isPresent(),
                 MetricWords.figures(hindrances.lostFigures(), metrics(), mirrored),
-                step < 0 || explored().isPresent() ? chosen : weight,
+                step < 0 || explored().isPresent() ? bandit.chosen() : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),

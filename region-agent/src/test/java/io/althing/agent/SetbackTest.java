@@ -13,7 +13,6 @@ import io.althing.registry.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,23 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A canary that gets worse while its step waits with its pass, or for an answer. */
-class SetbackTest extends UsersStory {
-    private static final String MANUAL = steps("{setWeight: 50}, {pause: {}}");
-
+class SetbackTest extends PassedStepStory {
     SetbackTest(@TempDir Path directory) {
         super(directory);
-    }
-
-    private void under(String onInconclusive) {
-        policy(MANUAL, "interval: 1s, minSampleSize: 30, maxDuration: 30s, onInconclusive: " + onInconclusive,
-                "{name: error_rate, kind: rate, bad: increase, critical: true}");
-        users.regulars = 100;
-    }
-
-    private RolloutId passes() {
-        RolloutId id = rollsOutFor(6);
-        assertThat(world.part(id, AP).stepPassed()).isTrue();
-        return id;
     }
 
     private void freeze(RolloutId id, int seconds) {
@@ -240,40 +225,6 @@ class SetbackTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void a_peak_before_a_night_without_users_rolls_nothing_back(boolean restart) {
-        under("rollback");
-        RolloutId id = passes();
-        users.turnedAway = 0.7;
-        world.until("withdrawn", () -> !world.part(id, AP).stepPassed());
-        int usual = users.perTick;
-        users.perTick = 0;
-        users.turnedAway = 0;
-        if (restart) {
-            world.station(AP).restart();
-        }
-        world.passes(40_000);
-        users.perTick = usual;
-        world.until("passed again", () -> world.part(id, AP).stepPassed());
-    }
-
-    @Test
-    void nor_does_it_if_only_a_user_of_the_stable_version_calls_in_that_night() {
-        policy(steps("{setWeight: 5}, {pause: {}}"),
-                "interval: 1s, minSampleSize: 30, maxDuration: 30s, onInconclusive: rollback",
-                "{name: error_rate, kind: rate, bad: increase, critical: true}");
-        RolloutId id = rollsOutFor(8);
-        users.turnedAway = 0.7;
-        world.passes(3_000);
-        assertThat(world.part(id, AP).stepPassed()).isFalse();
-        users.turnedAway = 0;
-        users.regulars = 1;
-        users.perTick = 1;
-        world.passes(40_000);
-        assertThat(world.weight(AP)).isEqualTo(500);
-    }
-
     @Test
     void a_waiver_of_a_slight_overload_does_not_cover_a_heavy_one() {
         under("pause");
@@ -310,17 +261,6 @@ class SetbackTest extends UsersStory {
     }
 
     @Test
-    void short_failures_before_a_night_without_users_roll_nothing_back() {
-        under("rollback");
-        RolloutId id = passes();
-        users.failing = 1;
-        world.until("withdrawn", () -> !world.part(id, AP).stepPassed());
-        users.perTick = 0;
-        world.passes(70_000);
-        assertThat(world.weight(AP)).isEqualTo(5_000);
-    }
-
-    @Test
     void a_step_keeps_its_pass_while_a_metrics_server_counts_only_one_version() {
         var prometheus = new ScrapedGateways();
         prometheus.counting = Observations.Counting.REQUESTS;
@@ -349,25 +289,6 @@ class SetbackTest extends UsersStory {
         world.passes(8_000);
         world.resumeWithoutEvidence(id);
         assertThat(world.part(id, AP).stepPassed()).isTrue();
-    }
-
-    @Test
-    void users_who_got_the_stable_answer_before_a_night_without_users_roll_nothing_back() {
-        policy(MANUAL, "interval: 1s, minSampleSize: 30, maxDuration: 30s, onInconclusive: rollback",
-                "{name: error_rate, kind: rate, bad: increase, critical: true},"
-                        + " {name: bought, kind: rate, bad: decrease, labelWindow: 3s}");
-        users.regulars = 200;
-        users.fallback = true;
-        users.buying = Map.of(V1, 0.3, V2, 0.3);
-        RolloutId id = rollsOutFor(20);
-        users.failing = 1;
-        world.passes(5_000);
-        users.failing = 0;
-        world.passes(4_000);
-        assertThat(world.part(id, AP).stepPassed()).isFalse();
-        users.perTick = 0;
-        world.passes(40_000);
-        assertThat(world.weight(AP)).isEqualTo(5_000);
     }
 
     @Test

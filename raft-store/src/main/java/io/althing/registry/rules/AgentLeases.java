@@ -171,6 +171,12 @@ final class AgentLeases {
                 .map(AgentReport::name).findFirst();
     }
 
+    /** A standby with a lease whose doubts keep the leader from passing the rollout's step. */
+    static Optional<String> doubtingStandby(RegistryState state, Region region, RolloutId rollout) {
+        return of(state, region).living().stream().skip(1).map(RegionAgents.Member::report)
+                .filter(report -> report.doubts().contains(rollout)).map(AgentReport::name).findFirst();
+    }
+
     private static RegionAgents of(RegistryState state, Region region) {
         return state.get(Table.AGENTS, region.value()).orElseGet(() -> RegionAgents.none(region));
     }

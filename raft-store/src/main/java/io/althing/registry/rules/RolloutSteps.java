@@ -212,7 +212,7 @@ final class RolloutSteps {
                     (due ? lifted : early).add(new Event.PauseLifted(rollout.id(), part.region(), part.step(),
                             why(context, command.reason())));
                 }
-                Optional<Windows.Closed> window = StepGates
+                Optional<Windows.Closed> window = WindowGate
                         .closed(context.state(), new Place(rollout, part, policy), context.at().time())
                         .filter(shut -> part.open());
                 if (window.isPresent()) {

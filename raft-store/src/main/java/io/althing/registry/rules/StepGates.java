@@ -14,14 +14,10 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
-import io.althing.registry.Window;
-import io.althing.registry.Windows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What still stands between a region and its next step. The state machine asks it before it accepts a step, and the planner
@@ -36,9 +32,7 @@ public final class StepGates {
     public static final String PERSON = "person";
     /** The rule of a monitoring that has seen the version fail, and was resumed. */
     public static final String FAILING = "failing";
-    /** So many closed windows in a row are followed: a month of daily ones. Every plan of the controller pays for them. */
-    private static final int MOST_WINDOWS = 40;
-    private static final int MOST_DESCRIPTIONS = 3;
+    private static final String EVIDENCE = "evidence";
 
     private StepGates() {}
 
@@ -71,15 +65,21 @@ public final class StepGates {
     public static Optional<Wait> told(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
                 .flatMap(place -> Freezes.beside(state, place, wait, now.time())
-                        .or(() -> Questions.failing(state, place, wait)).or(() -> withoutPass(place, wait)))
+                        .or(() -> Questions.failing(state, place, wait)).or(() -> withoutPass(state, place, wait)))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
     }
 
-    /** A person's word alone does not move a region whose step has not passed, or has lost its pass. */
-    private static Optional<Wait> withoutPass(RolloutSteps.Place place, Wait wait) {
-        return wait.rule().equals(PERSON) && !place.part().stepPassed()
-                ? wait(PERSON, wait.detail() + " (the step has yet to pass its analysis, too)")
-                : Optional.empty();
+    /** A person's word alone does not move a region whose step has not passed, and a standby may be what holds that up. */
+    private static Optional<Wait> withoutPass(RegistryState state, RolloutSteps.Place place, Wait wait) {
+        if (place.part().stepPassed() || !List.of(PERSON, EVIDENCE).contains(wait.rule())) {
+            return Optional.empty();
+        }
+        String standby = AgentLeases.doubtingStandby(state, place.part().region(), place.rollout().id())
+                .map(agent -> "Agent " + agent + " holds the step up, and its status says why; stop it if it gets no"
+                        + " users any more. ")
+                .orElse("");
+        return wait(wait.rule(), standby + wait.detail()
+                + (wait.rule().equals(PERSON) ? " (the step has yet to pass its analysis, too)" : ""));
     }
 
     /** What the registry's clock would say if it were asked now: the time of the log never goes back, so it may be ahead of the wall clock. */
@@ -112,7 +112,7 @@ public final class StepGates {
             return first.filter(wait -> !wait.rule().equals("monitoring") || !confirmed(state, place))
                     .or(() -> rolledBackByAgent(state, place)).or(() -> frozen);
         }
-        first = first.or(() -> Dependencies.wait(state, place)).or(() -> window(state, place, now));
+        first = first.or(() -> Dependencies.wait(state, place)).or(() -> WindowGate.wait(state, place, now.time()));
         if (first.isPresent()) {
             return first;
         }
@@ -219,50 +219,11 @@ public final class StepGates {
                 : Optional.empty();
     }
 
-    private static Optional<Wait> window(RegistryState state, RolloutSteps.Place place, Clock now) {
-        RegionRollout part = place.part();
-        boolean gates = FeatureLevel.agreed(state) >= FeatureLevel.GATES;
-        return closed(state, place, now.time()).map(closed -> new Wait(WINDOW,
-                part.region() + " takes no steps "
-                        + (gates ? untilOpen(place.policy().gates().windows(), closed) : until(closed))
-                        + "; to go on all the same: althing rollout promote " + place.rollout().id()
-                        + " --reason TEXT"));
-    }
-
-    /** The end of this closed time and of those that follow it without a gap, and what they are called. */
-    private static String untilOpen(List<Window> windows, Windows.Closed first) {
-        List<Windows.Closed> row = Stream
-                .iterate(Optional.of(first), Optional::isPresent,
-                        before -> before.map(Windows.Closed::until).filter(end -> !end.equals(Instant.MAX))
-                                .flatMap(end -> Windows.closed(windows, end)))
-                .limit(MOST_WINDOWS + 1).map(Optional::orElseThrow).toList();
-        List<Windows.Closed> told = row.stream().limit(MOST_WINDOWS).toList();
-        String descriptions = told.stream().map(Windows.Closed::description).filter(text -> !text.isEmpty())
-                .distinct().limit(MOST_DESCRIPTIONS).collect(Collectors.joining("; "));
-        return (told.size() < row.size() ? "at least " : "")
-                + until(new Windows.Closed(told.getLast().until(), descriptions));
-    }
-
-    private static String until(Windows.Closed closed) {
-        return (closed.until().equals(Instant.MAX) ? "within a year" : "until " + closed.until())
-                + (closed.description().isEmpty() ? "" : " (" + closed.description() + ")");
-    }
-
     /** Whether a closed window keeps the region from its next step. */
     public static boolean closed(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
-        return closed(state, new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)), at)
+        return WindowGate
+                .closed(state, new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)), at)
                 .isPresent();
-    }
-
-    /** The closed window that keeps the region from its next step, unless a person let it pass that one. */
-    static Optional<Windows.Closed> closed(RegistryState state, RolloutSteps.Place place, Instant at) {
-        RegionRollout part = place.part();
-        boolean movesNobody = FeatureLevel.agreed(state) >= FeatureLevel.GATES
-                && part.phase() == RegionRollout.Phase.WAITING
-                && part.previous().equals(Optional.of(place.rollout().version()));
-        return movesNobody || part.mayPass(at)
-                ? Optional.empty()
-                : Windows.closed(place.policy().gates().windows(), at, FeatureLevel.agreed(state));
     }
 
     private static boolean confirmed(RegistryState state, RolloutSteps.Place place) {
@@ -352,7 +313,7 @@ public final class StepGates {
             return wait("unconfirmed", silent(state, place));
         }
         if (part.passed() < part.step()) {
-            return wait("evidence", at + " waits for enough samples and no sign of harm"
+            return wait(EVIDENCE, at + " waits for enough samples and no sign of harm"
                     + orLeave(state, place));
         }
         if (lacksProof(place)) {
