@@ -18,7 +18,7 @@
 <article class="lane"><h3>${place.region()}</h3>
 @if(!place.standing().isEmpty())<p class="bad">${place.standing()}</p>@endif
 @for(var agent : place.agents())
-<p>${agent.name()}: @if(agent.silent())<span class="bad">not heard</span> by this node of late@elseif(agent.trouble().isEmpty())<span class="good">up</span>@else<span class="doubtful">${agent.trouble()}</span>@endif
+<p>${agent.name()}: @if(agent.silent())<span class="bad">not heard</span> by this node of late@elseif(agent.trouble().isEmpty())<span class="good">up</span>@else<span class="doubtful">@template.console.sentence(words = agent.trouble())</span>@endif
 @if(agent.heard().isPresent())<span class="note">last report @template.console.time(at = agent.heard().get())</span>@endif</p>
 @endfor
 @for(String advice : place.advice())<p class="doubtful">@template.console.sentence(words = advice)</p>@endfor

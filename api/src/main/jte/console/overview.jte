@@ -32,7 +32,7 @@
 <span class="split"><span class="stable">${serving.stable()}</span>
 @if(!serving.canary().isEmpty())<span class="canary">${serving.canary()}</span>@endif</span>
 @if(!serving.canary().isEmpty())<meter min="0" max="10000" value="${serving.share()}" aria-label="${serving.canary()} in ${lane.region()}"></meter>@endif
-@if(!serving.trouble().isEmpty())<span class="doubtful">${serving.trouble()}</span>@endif
+@if(!serving.trouble().isEmpty())<span class="doubtful">@template.console.sentence(words = serving.trouble())</span>@endif
 </div>
 @endfor
 </article>

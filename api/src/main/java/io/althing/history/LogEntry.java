@@ -41,8 +41,13 @@ public record LogEntry(long auditIndex, AuditEntryCodec.Entry entry) {
 
     /** A copy with only these events. */
     LogEntry only(Predicate<Event> kept) {
+        return with(events().stream().filter(kept).toList());
+    }
+
+    /** A copy with these events in place of its own. */
+    LogEntry with(List<Event> others) {
         return new LogEntry(auditIndex, new AuditEntryCodec.Entry(entry.at(), entry.requestId(), entry.actor(),
-                entry.action(), events().stream().filter(kept).toList(), entry.blobs(), entry.before(), entry.after()));
+                entry.action(), others, entry.blobs(), entry.before(), entry.after()));
     }
 
     /** Who asked, as people read it. */

@@ -1,5 +1,6 @@
 package io.althing.history;
 
+import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Region;
 import io.althing.registry.RollbackVote;
@@ -103,7 +104,7 @@ final class Story {
                 .flatMap(entry -> entry.events(Event.RollbackVoteOpened.class))
                 .filter(opened -> opened.rollout().equals(rollout.id())).map(Event.RollbackVoteOpened::rollbackVote))
                 .collect(Collectors.toSet());
-        return entries.stream().map(entry -> entry.only(event -> switch (event) {
+        return entries.stream().map(entry -> withoutSpared(rollout, entry).only(event -> switch (event) {
             case Event.RollbackVoteSettled e -> votes.contains(e.rollbackVote()) || later.contains(e.rollbackVote());
             case Event.TargetChanged e -> e.model().equals(rollout.model());
             case Event.ModelRolledBack e -> e.model().equals(rollout.model());
@@ -113,6 +114,15 @@ final class Story {
             case Event.VersionCleared e -> e.model().equals(rollout.model()) && e.version().equals(rollout.version());
             default -> rollout(event).map(rollout.id()::equals).orElse(true);
         })).toList();
+    }
+
+    /** Whom the rollback of another version spared shows only beside that version's quarantine, which is no part of this story. */
+    private static LogEntry withoutSpared(Rollout rollout, LogEntry entry) {
+        return entry.with(entry.events().stream()
+                .map(event -> event instanceof Event.ModelRolledBack back && !back.version().equals(rollout.version())
+                        ? Words.withoutSpared(event, entry.events())
+                        : event)
+                .toList());
     }
 
     private static Optional<RolloutId> rollout(Event event) {

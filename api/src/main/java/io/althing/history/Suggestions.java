@@ -163,7 +163,7 @@ final class Suggestions {
     private List<Suggestion> blind() {
         List<Region> openers = events(story, Event.RollbackVoteOpened.class)
                 .flatMap(opened -> opened.opener().stream()).toList();
-        Map<String, List<Region>> blind = judging()
+        Map<String, List<Region>> blind = judging().filter(this::served)
                 .distinct().sorted().filter(region -> !openers.contains(region))
                 .filter(region -> !metrics(region).contains(ACCURACY))
                 .collect(Collectors.groupingBy(region -> names(metrics(region)), TreeMap::new, Collectors.toList()));
@@ -172,6 +172,12 @@ final class Suggestions {
                         + (group.getKey().isEmpty() ? "; there were none" : ": " + group.getKey()),
                 "Add " + ACCURACY + " to spec.analysis.metrics and send labels, so that wrong answers count"))
                 .toList();
+    }
+
+    private boolean served(Region region) {
+        return events(story, Event.ActualReported.class).anyMatch(report -> report.region().equals(region)
+                && (report.actual().canary().equals(Optional.of(version))
+                        || report.actual().stable().equals(Optional.of(version))));
     }
 
     private Stream<Region> judging() {

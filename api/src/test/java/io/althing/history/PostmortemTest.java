@@ -107,6 +107,20 @@ class PostmortemTest {
     }
 
     @Test
+    void a_rollback_of_the_version_before_is_not_told_with_a_region_that_had_left_it() {
+        town.agrees(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE));
+        recordAs(Town.OPERATOR);
+        RolloutId rollout = town.rollout(Town.V2);
+        town.promote(rollout, Town.AP);
+        town.advance(rollout, Town.US);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V1)));
+        assertThat(Postmortem.of(RolloutRows.of(town.state(), rollout).orElseThrow(),
+                Story.of(town.rollout(rollout), story, List.of()), List.of(), List.of(), Town.NOON).summary())
+                .filteredOn(line -> line.contains("rolled v1 back")).singleElement().asString()
+                .contains("us-east").doesNotContain("ap-south");
+    }
+
+    @Test
     void a_rollback_in_one_region_is_told_with_that_region() {
         RolloutId rollout = town.live(Town.V2);
         recordAs(Town.OPERATOR);

@@ -221,6 +221,15 @@ class HistoryResourceTest {
     }
 
     @Test
+    void no_metric_is_advised_for_a_region_that_never_served_the_version() {
+        String rollout = rollout("v2", "better");
+        region.propose(Town.CONTROLLER, new Command.AdvanceRegion(new RolloutId(rollout), Town.US, 0));
+        takeBack("the wrong version");
+
+        assertThat(facts(postmortem(rollout))).isEmpty();
+    }
+
+    @Test
     void no_smaller_step_is_advised_if_stable_misses_the_slo_too() {
         String rollout = rollout("v2", "better");
         advance(rollout, Town.AP);
