@@ -78,6 +78,7 @@ class LogsCommandTest extends AlthingSetUp {
         assertThat(lines).hasSize(2).last().asString().contains("\"source\":\"eu-west/agent\"", "\"model\":\"m\"");
         JsonNode third = JsonNodes.mapper().readTree(lines.getFirst());
         assertThat(third.path("message").asText()).isEqualTo("third");
+        assertThat(third.path("time").asText()).isEqualTo("2020-01-31T12:00:03.000Z");
         assertThat(third.path("error").asText()).isEqualTo("java.io.IOException: full\n\tat Disk.write");
     }
 

@@ -78,7 +78,8 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more)
 
     /** In the form of a JSON log. */
     ObjectNode json(String source) {
-        ObjectNode json = JsonNodes.object().put("source", source).put("time", time.toString()).put("level",
+        String sortable = time.getNano() == 0 ? TIME.format(time) : time.toString();
+        ObjectNode json = JsonNodes.object().put("source", source).put("time", sortable).put("level",
                 levelName());
         fields.properties().forEach(field -> json.putIfAbsent(field.getKey(), field.getValue()));
         int trace = (int) more.stream().takeWhile(line -> !OF_TRACE.matcher(line).lookingAt()).count();
