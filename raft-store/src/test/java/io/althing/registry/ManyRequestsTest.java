@@ -52,6 +52,19 @@ class ManyRequestsTest {
         assertThat(approve(other).toString()).contains("too-many-rollouts");
     }
 
+    @Test
+    void a_frozen_rollout_takes_no_place_for_the_regions_that_had_its_version() {
+        RolloutId other = request(1);
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        freeze("digits");
+        RolloutId wider = town.rollout(Town.V2);
+        town.advance(wider, Town.AP);
+        assertThat(town.part(wider, Town.AP).full()).isTrue();
+
+        assertThat(approve(other)).isInstanceOf(Outcome.Accepted.class);
+        assertThat(waits(other)).isEmpty();
+    }
+
     private FreezeId freeze(String models) {
         var id = new FreezeId(town.ulid());
         town.does(Town.OPERATOR,

@@ -90,8 +90,11 @@ final class RolloutLimit {
                 .filter(rollout -> rollout.state() != Rollout.State.AWAITING_APPROVAL);
     }
 
+    /** A region that had the version before takes its step even in a freeze, since that moves no user. */
     private static boolean begun(RegistryState state, Rollout rollout) {
-        return Rollbacks.parts(state, rollout).stream().anyMatch(part -> part.step() >= 0);
+        boolean idleCounts = FeatureLevel.agreed(state) < FeatureLevel.IDLE_STEPS;
+        return Rollbacks.parts(state, rollout).stream().anyMatch(
+                part -> part.step() >= 0 && (idleCounts || !part.previous().equals(Optional.of(rollout.version()))));
     }
 
     private static int most(RegistryState state) {
