@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import math
 import warnings
 from collections.abc import Iterable
+from decimal import Decimal
 from typing import Any
 
 from . import _values
@@ -49,7 +51,26 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
     if answer.status in (401, 403):
         remedy = "give the agent's operations token as token=... or in ALTHING_OPERATIONS_TOKEN"
         raise NotPermitted(f"{why}; {remedy}", {"status": answer.status})
-    raise Refused(f"{why}; no label was taken", {"status": answer.status})
+    raise Refused(f"{_gaps(items) or why}; no label was taken", {"status": answer.status})
+
+
+def _gaps(items: list[dict[str, Any]]) -> str:
+    """The agent cannot parse a body with NaN, so it names no item."""
+    gaps = [(place, item) for place, item in enumerate(items) if not _finite(item)]
+    if not gaps:
+        return ""
+    place, first = gaps[0]
+    return (
+        f"labels[{place}] ({first.get('requestId', first.get('unit'))}) has NaN or Infinity, as have {len(gaps)} of"
+        f" {len(items)} items in all; leave those rows out, as with dropna()"
+    )
+
+
+def _finite(value: Any) -> bool:
+    value = _values.plain(value)
+    if isinstance(value, (dict, list, tuple)):
+        return all(map(_finite, value.values() if isinstance(value, dict) else value))
+    return not isinstance(value, (float, Decimal)) or math.isfinite(value)
 
 
 def _items(labels: Any) -> list[dict[str, Any]]:

@@ -333,6 +333,10 @@ class ClientTest(unittest.TestCase):
         labels = {uuid.UUID(int=1): Decimal(1), uuid.UUID(int=2): Decimal("0.5")}
         self.assertEqual(2, self.client.send_labels(self.model, labels, to=US["region"])["unknown"])
 
+    def test_a_missing_label_is_named_with_its_request(self):
+        with self.assertRaisesRegex(althing.Refused, r"labels\[1\] \(r-2\) has NaN.* 1 of 3 items.*dropna"):
+            self.client.send_labels(self.model, {"r-1": 1, "r-2": float("nan"), "r-3": 0}, to=US["region"])
+
     def test_a_label_cannot_name_another_model(self):
         with self.assertRaisesRegex(althing.InvalidInput, "another model"):
             self.client.send_labels("iris", [{"model": "logreg", "requestId": "1", "label": 1}], to=US["region"])
