@@ -2,7 +2,7 @@
 @param AuditPage page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Audit log</h1>
-<form autocomplete="off" class="search" role="search" action="/console/audit">
+<form autocomplete="off" autocapitalize="off" class="search" role="search" action="/console/audit">
 @for(String field : page.fields())
 <label>${field} <input name="${field}" value="${page.search().text(field)}"></label>
 @endfor

@@ -9,7 +9,7 @@
 @if(!page.layout().registers())<p>This needs the role operator for ${page.layout().modelNames()}@if(page.version().isEmpty() && page.act() != EditPage.Act.EDIT), or admin if the model has had a rollout@endif. Ask an operator, or an administrator for a token: <code>althing token issue YOU --role operator</code></p>
 @elseif(page.refusal().isPresent())<section class="needs"><h2>Not possible now</h2><p>${page.refusal().get()}</p></section>
 @else
-<section><form id="${Words.of(page.act())}" class="form" autocomplete="off" data-path="${page.path()}" data-revision="${page.revision()}" data-created="${page.created()}">
+<section><form id="${Words.of(page.act())}" class="form" autocomplete="off" autocapitalize="off" data-path="${page.path()}" data-revision="${page.revision()}" data-created="${page.created()}">
 @if(page.act() == EditPage.Act.EDIT)
 <label>Description <textarea name="description" rows="3">&#10;${page.description()}</textarea></label>
 @if(page.version().isEmpty())<label>Owner <input name="owner" value="${page.model().model().owner()}" required></label>@endif
@@ -17,15 +17,15 @@
 <div class="tag" data-key="${tag.getKey()}"><label>Tag ${tag.getKey()} <textarea rows="${Math.clamp(tag.getValue().lines().count(), 1, 8)}" spellcheck="false">&#10;${tag.getValue()}</textarea></label>
 <label><input type="checkbox" aria-label="Remove ${tag.getKey()}"> Remove</label></div>
 @endfor
-<label>New tags, NAME=VALUE on each line <textarea name="tags" rows="3" spellcheck="false" autocapitalize="off"></textarea></label>
+<label>New tags, NAME=VALUE on each line <textarea name="tags" rows="3" spellcheck="false"></textarea></label>
 @if(page.version().isEmpty())<p class="note">Policies may choose a model by its tags.</p>@endif
 @elseif(page.act() == EditPage.Act.RENAME)
-<label>New name <input name="to" value="${name}" required autofocus autocapitalize="off" aria-describedby="effect"></label>
+<label>New name <input name="to" value="${name}" required autofocus aria-describedby="effect"></label>
 <p class="note" id="effect">Programs and links that use the present name stop working.@if(page.version().isEmpty() && page.model().title().isPresent()) So do MLflow's clients that use "${page.model().title().get()}".@endif Rollouts and audit entries stay under it. If the model has had a rollout, this cannot be undone.@if(!aliases.isEmpty()) These aliases follow: ${aliases}.@endif</p>
 @else
 <div id="loss" data-loss="${page.loss()}">This deletes ${name}@if(page.versions() > 0) and its ${page.versions() == 1 ? "version" : page.versions() + " versions"}@endif, and cannot be undone.@if(!aliases.isEmpty()) These aliases are deleted too: ${aliases}.@endif@if(page.mlflowStage().isPresent()) MLflow's clients may load it by the stage ${page.mlflowStage().get()}.@endif Rollouts and audit entries stay.</div>
 <label>Why <input name="reason" maxlength="400"></label>
-<label>Type ${name} to confirm <input name="confirmed" required autocapitalize="off"></label>
+<label>Type ${name} to confirm <input name="confirmed" required></label>
 @endif
 @if(page.version().isEmpty() && page.act() != EditPage.Act.EDIT)<p class="note">With thousands of versions this takes seconds, and all other changes wait, also rollbacks.</p>@endif
 <p class="bad" role="alert"></p>

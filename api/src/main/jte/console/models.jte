@@ -3,7 +3,7 @@
 @param ModelList page
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1>Models</h1><div class="edits"><a class="button" href="/console/versions">Search versions</a><a class="button" href="/console/new-model">New model</a></div></div>
-<form autocomplete="off" class="search halves" role="search" action="/console/models">
+<form autocomplete="off" autocapitalize="off" class="search halves" role="search" action="/console/models">
 <label>Name or description <input name="q" value="${page.search().text("q")}"></label>
 <label>Owner <input name="owner" value="${page.search().text("owner")}"></label>
 @template.console.choice(label = "Served in", name = "region", choices = page.regions(), search = page.search())

@@ -5,7 +5,7 @@
 @template.console.layout(layout = page.layout(), content = @`
 <h1>New version of <a href="/console/models/${model}">${model}</a></h1>
 @if(!page.layout().registers())<p>Registering a version needs the role operator for ${page.layout().modelNames()}. An administrator gives a token with it: <code>althing token issue YOU --role operator</code></p>@else
-<section><form id="register" class="form" autocomplete="off" data-model="${model}" data-program="${Assets.address("files.js")}" data-served="${page.served().map(version -> version.version().value()).orElse("")}" data-schema="${page.servedSchema()}">
+<section><form id="register" class="form" autocomplete="off" autocapitalize="off" data-model="${model}" data-program="${Assets.address("files.js")}" data-served="${page.served().map(version -> version.version().value()).orElse("")}" data-schema="${page.servedSchema()}">
 <label>Version <input name="version" required maxlength="64" autofocus></label>
 <label>Model file, and any files of its weights <input type="file" name="files" multiple required></label>
 <label>Format <input name="format" value="onnx" required></label>
@@ -19,8 +19,8 @@
 <label>Parameters, NAME=VALUE on each line <textarea name="parameters" rows="3" spellcheck="false"></textarea></label>
 <label>Parent version <input name="parent"></label>
 <label>Base version, if this is a micro-version <input name="base"></label>
-<label>Feature sets, each NAME:VERSION, with commas between them <input name="features" autocapitalize="off"></label>
-<label>Components, each MODEL:VERSION, with commas between them <input name="components" autocapitalize="off"></label>
+<label>Feature sets, each NAME:VERSION, with commas between them <input name="features"></label>
+<label>Components, each MODEL:VERSION, with commas between them <input name="components"></label>
 <label>Commit of the code <input name="code"></label>
 <label>SHA-256 of the training data, and of further datasets after commas <input name="data"></label>
 <label>Trainer <input name="trainer"></label>

@@ -4,7 +4,7 @@
 @param RolloutList page
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1>Rollouts</h1><a class="button" href="/console/freeze">Freeze rollouts</a></div>
-<form autocomplete="off" class="search" role="search" action="/console/rollouts">
+<form autocomplete="off" autocapitalize="off" class="search" role="search" action="/console/rollouts">
 <label>Search <input name="q" value="${page.search().text("q")}"></label>
 <label>Model, whole name <input name="model" value="${page.search().text("model")}"></label>
 @template.console.field(label = "Version, whole name", name = "version", search = page.search())

@@ -1,6 +1,6 @@
 @import io.althing.console.VersionChoice
 @param VersionChoice choice
-<form autocomplete="off" class="search narrow" action="/console/models/${choice.model().value()}/compare">
+<form autocomplete="off" autocapitalize="off" class="search narrow" action="/console/models/${choice.model().value()}/compare">
 @for(String field : java.util.List.of("a", "b"))
 !{var chosen = field.equals("a") ? choice.a() : choice.b();}
 <label>${field.equals("a") ? "Version" : "and version"}

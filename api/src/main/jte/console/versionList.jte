@@ -2,7 +2,7 @@
 @param VersionList page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Versions</h1>
-<form autocomplete="off" class="search halves" role="search" action="/console/versions">
+<form autocomplete="off" autocapitalize="off" class="search halves" role="search" action="/console/versions">
 @template.console.field(label = "Model, whole name", name = "model", search = page.search())
 @template.console.field(label = "Version", name = "name", search = page.search())
 @template.console.choice(label = "Stage", name = "stage", choices = page.stages(), search = page.search())

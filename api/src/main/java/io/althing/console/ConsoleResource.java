@@ -269,7 +269,7 @@ public final class ConsoleResource implements Resource {
     /** The page with these versions and those that may have to be rolled back. */
     private ModelPage versions(ModelPage page, List<VersionId> names) {
         ModelName model = page.model().name();
-        return api.store().read(new Consistency.Local(), state -> page.with(
+        return api.store().read(new Consistency.Local(), state -> page.with(state,
                 Stream.concat(names.stream().limit(NEWEST), page.recall().versions()).distinct()
                         .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream())
                         .sorted(Comparator.comparing(ModelVersion::createdAt).reversed())

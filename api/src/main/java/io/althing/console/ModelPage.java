@@ -163,7 +163,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         return names.stream().findFirst().flatMap(newest -> VersionChoice.around(model().name(), names, more, newest));
     }
 
-    /** A version that regions may return to has the button only where the page knows what its loss would mean. */
+    /** Other former versions have the button on their own page. */
     public boolean offersQuarantine(VersionEntry entry) {
         return entry.quarantine().isEmpty() && (recall.effects().containsKey(Optional.of(entry.version().version()))
                 || (!entry.stages().regions().isEmpty()
@@ -238,8 +238,16 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         return words;
     }
 
-    ModelPage with(List<VersionEntry> newest, boolean olderOnes) {
-        return new ModelPage(layout, recall, inOneRegion, regions, entry, open, aliases, segments, newest, olderOnes,
+    /** With these versions, and with what a quarantine would do for each that gets the button. */
+    ModelPage with(RegistryState state, List<VersionEntry> newest, boolean olderOnes) {
+        var preview = new Preview(state, layout.actor());
+        Recall known = recall;
+        for (VersionEntry each : newest) {
+            if (recall.allowed() && recall.regions().isEmpty() && offersQuarantine(each)) {
+                known = known.with(preview, model().name(), each.version().version());
+            }
+        }
+        return new ModelPage(layout, known, inOneRegion, regions, entry, open, aliases, segments, newest, olderOnes,
                 serving, chart, rates, unread, namesake);
     }
 

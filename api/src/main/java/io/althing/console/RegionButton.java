@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.history.Difference;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegionRollout;
@@ -46,7 +47,9 @@ public record RegionButton(String name, String verb, String body, String words) 
             return List.of();
         }
         // a region that had the version before would lose more than this rollout
-        return parts.stream().filter(part -> !part.previous().equals(Optional.of(rollout.version())))
+        return parts.stream()
+                .filter(part -> Stream.of(part.previous(), Difference.previous(preview.state(), rollout, part))
+                        .noneMatch(Optional.of(rollout.version())::equals))
                 .map(RegionRollout::region)
                 .filter(region -> recall.regions().isEmpty() || recall.regions().contains(region))
                 .map(region -> {

@@ -57,8 +57,7 @@ public record RolloutRows(Rollout rollout, List<RegionRollout> parts, Map<Region
     }
 
     private static List<Region> hadBefore(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        return parts.stream().filter(part -> part.previous().equals(Optional.of(rollout.version())))
-                .map(RegionRollout::region)
+        return parts.stream().map(RegionRollout::region)
                 .filter(region -> rollout.version().equals(Difference.servedBefore(state, rollout).get(region)))
                 .toList();
     }

@@ -131,7 +131,8 @@ class ModelPageTest {
         ModelVersion like = town.stored(Town.V1);
         town.does(Town.OPERATOR, new Command.RegisterVersion(Town.DIGITS, wide, "", like.artifacts(), like.ioSchema(),
                 like.lineage(), metrics));
-        ModelPage page = page().with(List.of(new VersionEntries(town.state()).of(town.stored(wide))), false);
+        ModelPage page = page().with(town.state(), List.of(new VersionEntries(town.state()).of(town.stored(wide))),
+                false);
         assertThat(page.metrics().names()).hasSize(5).contains("loss");
         assertThat(Page.of("console/model.jte", page)).containsSubsequence("Version v1</a> serves in ap-south",
                 "five of the metrics");

@@ -250,6 +250,28 @@ class PreviewTest {
     }
 
     @Test
+    void but_not_one_that_monitors_the_same_version() {
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        assertThat(RolloutPage.of(town.state(), town.requests(Town.V2), FRAME).orElseThrow().exits())
+                .extracting(RegionButton::name).containsExactly("Take eu-west out", "Take us-east out");
+    }
+
+    @Test
+    void a_quarantine_on_the_models_page_says_whose_way_back_the_version_is() {
+        Town plain = Town.serving();
+        plain.live(Town.V2);
+        plain.does(Town.OPERATOR,
+                new Command.RollbackModel(DIGITS, Optional.of(Town.V2), Optional.empty(), List.of(Town.AP),
+                        "not here"));
+        plain.confirmAll();
+        plain.live(Town.V3);
+        ModelPage page = ModelPage.of(plain.state(), DIGITS, FRAME).orElseThrow().with(plain.state(),
+                List.of(new VersionEntries(plain.state()).of(plain.stored(Town.V2))), false);
+
+        assertThat(page.recall().quarantineWords(Town.V2)).contains("A rollback of v3 would now return to v2");
+    }
+
+    @Test
     void an_ended_request_is_compared_with_the_version_that_its_approver_saw() {
         town.live(Town.V2);
         RolloutId id = town.requests(Town.V3);

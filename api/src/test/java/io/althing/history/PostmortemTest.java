@@ -121,6 +121,15 @@ class PostmortemTest {
     }
 
     @Test
+    void an_aborted_request_names_the_region_that_monitors_its_version() {
+        town.promote(town.rollout(Town.V2, Town.AP), Town.AP);
+        recordAs(Town.OPERATOR);
+        RolloutId request = town.requests(Town.V2);
+        town.does(Town.OPERATOR, new Command.AbortRollout(request, "a slip"));
+        assertThat(postmortem(request, List.of()).summary()).anyMatch(line -> line.contains("those in ap-south"));
+    }
+
+    @Test
     void a_rollback_in_one_region_is_told_with_that_region() {
         RolloutId rollout = town.live(Town.V2);
         recordAs(Town.OPERATOR);
