@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 /** Waits until a version that was just registered can be rolled out. */
 final class ReadyVersion {
     private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final String NOT_READY = "registered-not-ready";
 
     private ReadyVersion() {}
 
@@ -38,7 +39,8 @@ final class ReadyVersion {
                 throw new UserError(ExitCode.REFUSED, name + " is registered, but not ready after "
                         + patience.toSeconds() + " s: " + holders + trouble
                         + ". The regions go on fetching its files; see `althing status` and `althing version show "
-                        + name + "`. If the region that has a file is lost: althing artifact put FILE");
+                        + name + "`. If the region that has a file is lost: althing artifact put FILE")
+                        .withRule(NOT_READY);
             }
             if (!holders.equals(told)) {
                 progress.accept("waiting for a majority of the regions to fetch " + name + "; " + holders);
@@ -59,7 +61,8 @@ final class ReadyVersion {
                 if (e.exitCode() != ExitCode.UNREACHABLE
                         && !(e instanceof ApiProblemException said && said.problem().temporary())) {
                     throw new UserError(ExitCode.REFUSED,
-                            name + " is registered, but whether it is ready cannot be read: " + e.text(), e);
+                            name + " is registered, but whether it is ready cannot be read: " + e.text(), e)
+                            .withRule(NOT_READY);
                 }
                 trouble = ", when a region last answered (" + e.text() + ")";
             }

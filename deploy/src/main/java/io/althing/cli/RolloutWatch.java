@@ -3,7 +3,6 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
-import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.EventStream;
@@ -43,14 +42,13 @@ final class RolloutWatch {
     private final Set<String> notBegun = new HashSet<>();
     private final LongWaits waits = new LongWaits();
     private final Duration betweenReads;
+    private final WatchOutage outage;
     private Optional<String> lastSeen = Optional.empty();
     /** How many were opened since the last event. */
     private int emptyStreams;
     private boolean shown;
     /** The rollout's state, as the output has it so far. */
     private String shownState = "";
-    /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
-    private OptionalLong lostAt = OptionalLong.empty();
     /** The {@link System#nanoTime} until which regions may confirm a rollout that has succeeded. */
     private volatile OptionalLong confirmBy = OptionalLong.empty();
     /** The region to ask first, once another one was found cut off. */
@@ -64,6 +62,7 @@ final class RolloutWatch {
 
     RolloutWatch(ClusterOptions cluster, String rollout, Duration betweenReads) {
         this.betweenReads = betweenReads;
+        this.outage = new WatchOutage(cluster::progress, betweenReads.multipliedBy(OUTAGE));
         this.cluster = cluster;
         this.rollout = rollout;
     }
@@ -94,6 +93,7 @@ final class RolloutWatch {
                     catchUp(client, events, state);
                 }
                 RolloutShares served = RolloutShares.read(client, now.json());
+                outage.answered(now.region());
                 List<String> begun = waits.begun(now.json());
                 if (lastSeen.isEmpty() || ended.isPresent()) {
                     now.json().path("parts").valueStream().filter(part -> part.path("step").asInt() < 0)
@@ -119,7 +119,7 @@ final class RolloutWatch {
                         .filter(region -> !Views.text(now.json().path("waits").path(region), "rule")
                                 .equals("open-rollback-vote"))
                         .forEach(region -> requirePresent(client, region));
-                lostAt = OptionalLong.empty();
+                outage.over();
                 Optional<CompletableFuture<Void>> limit = timeToConfirm(behind).map(left -> closeAfter(events, left));
                 Thread guard = Thread.ofVirtual()
                         .start(() -> closeIfCutOff(client.first(events.region()), events, now.json(), limit));
@@ -186,21 +186,8 @@ final class RolloutWatch {
 
     /** Pauses if the cluster has answered before and may be restarting or electing a leader; else throws the error. */
     private void outlast(UserError error) {
-        boolean passing = error.exitCode() == ExitCode.UNREACHABLE
-                || (error instanceof ApiProblemException said && said.problem().temporary());
-        boolean noQuorum = error instanceof ApiProblemException said && said.problem().type().equals("no-quorum");
-        Duration patience = betweenReads.multipliedBy(OUTAGE);
-        if (!shown || !passing
-                || (!noQuorum && lostAt.isPresent() && System.nanoTime() - lostAt.getAsLong() > patience.toNanos())) {
+        if (!shown || !outage.outlasts(error)) {
             throw error;
-        }
-        if (lostAt.isEmpty()) {
-            cluster.progress(noQuorum
-                    ? "no region has a quorum now; still watching"
-                    : "no region answers now; trying again for " + patience.toSeconds() + " s");
-        }
-        if (lostAt.isEmpty() || noQuorum) {
-            lostAt = OptionalLong.of(System.nanoTime());
         }
         emptyStreams = 0;
         confirmBy = OptionalLong.empty();
@@ -243,19 +230,16 @@ final class RolloutWatch {
             Optional<CompletableFuture<Void>> toConfirm) {
         try {
             Optional<ApiResponse> now = Optional.empty();
-            boolean told = false;
             while (now.stream().allMatch(
                     read -> read.region().equals(events.region()) && position(read.json()).equals(position(atStart))
                             && toConfirm.filter(CompletableFuture::isCancelled).isEmpty())) {
                 Thread.sleep(betweenReads);
                 now = readAgain(client);
-                if (now.isEmpty() && !told && !Thread.currentThread().isInterrupted()) {
+                if (now.isEmpty() && !Thread.currentThread().isInterrupted()) {
                     toConfirm.ifPresent(timer -> timer.cancel(false));
                     confirmBy = OptionalLong.empty();
-                    cluster.progress("no region tells how the rollout goes on, so the lines above may be out of date;"
-                            + " still watching. To look at the regions: althing status");
+                    outage.besideOpenStream();
                 }
-                told = now.isEmpty();
             }
             if (!now.orElseThrow().region().equals(events.region())) {
                 answering = now.orElseThrow().region();
@@ -276,6 +260,7 @@ final class RolloutWatch {
     private Optional<ApiResponse> readAgain(ApiClient client) {
         try {
             ApiResponse now = read(client);
+            outage.answered(now.region());
             waits.begun(now.json()).forEach(cluster::progress);
             return Optional.of(now);
         } catch (UserError none) {

@@ -6,6 +6,7 @@ public class UserError extends RuntimeException {
 
     private final int exitCode;
     private final ErrorKind kind;
+    private String rule = "";
 
     /**
      * @param exitCode one of {@link ExitCode}
@@ -45,6 +46,17 @@ public class UserError extends RuntimeException {
     /** A mistake on the command line or in a file it names. */
     public static UserError usage(String message) {
         return new UserError(ExitCode.USAGE, message);
+    }
+
+    /** Gives the error a stable word, by which a script tells it from others of its kind. */
+    public UserError withRule(String word) {
+        rule = word;
+        return this;
+    }
+
+    /** Empty if it has none. */
+    public String rule() {
+        return rule;
     }
 
     /** What is wrong and what to do, in one or two lines. */

@@ -82,7 +82,9 @@ class RolloutWatchTest {
             new CommandLine(new ExitCodesTest.QuickWatch()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
                     .execute("--target", file.toString());
 
-            assertThat(said.toString()).containsOnlyOnce("no region has a quorum now").contains("was aborted");
+            assertThat(said.toString()).containsOnlyOnce("no region has a quorum now")
+                    .containsOnlyOnce("answers again")
+                    .containsSubsequence("quorum now", "us-east answers again", "was aborted");
         }
     }
 

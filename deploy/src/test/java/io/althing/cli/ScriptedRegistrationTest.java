@@ -92,6 +92,8 @@ class ScriptedRegistrationTest {
     void a_wait_in_vain_says_that_the_version_is_registered() throws IOException {
         assertThat(register("--wait", "--timeout=0")).isEqualTo(1);
         assertThat(err.toString()).contains("m v1 is registered, but not ready after 0 s: verified in us");
+        assertThat(register("--wait", "--timeout=0", "-o", "json")).isEqualTo(1);
+        assertThat(err.toString()).contains("\"rule\":\"registered-not-ready\"");
 
         region.answer(VERSION, 401, "{\"title\": \"The token has expired\"}");
         assertThat(register("--wait")).isEqualTo(1);

@@ -44,6 +44,7 @@ public final class ProgramErrors {
             add(line, "rule", problem.rule());
         } else {
             line.put("detail", error.text());
+            add(line, "rule", error.rule());
         }
         err.println(line.put("kind", error.kind().word()));
         err.flush();

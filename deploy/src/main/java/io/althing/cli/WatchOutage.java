@@ -1,0 +1,64 @@
+package io.althing.cli;
+
+import io.althing.client.ApiProblemException;
+import io.althing.client.ExitCode;
+import io.althing.client.UserError;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** How long a watch waits for a cluster that does not answer, and what it says meanwhile. */
+final class WatchOutage {
+    private final Consumer<String> progress;
+    private final Duration patience;
+    /** Whether the last word on the cluster was that it does not answer. A second thread reads beside the stream. */
+    private final AtomicBoolean told = new AtomicBoolean();
+    /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
+    private OptionalLong lostAt = OptionalLong.empty();
+
+    WatchOutage(Consumer<String> progress, Duration patience) {
+        this.progress = progress;
+        this.patience = patience;
+    }
+
+    /** Whether the watch goes on after this error. A node that answers without a quorum costs no patience. */
+    boolean outlasts(UserError error) {
+        boolean passing = error.exitCode() == ExitCode.UNREACHABLE
+                || (error instanceof ApiProblemException said && said.problem().temporary());
+        boolean noQuorum = error instanceof ApiProblemException said && said.problem().type().equals("no-quorum");
+        if (!passing
+                || (!noQuorum && lostAt.isPresent() && System.nanoTime() - lostAt.getAsLong() > patience.toNanos())) {
+            return false;
+        }
+        if (lostAt.isEmpty()) {
+            told.set(true);
+            progress.accept(noQuorum
+                    ? "no region has a quorum now; still watching"
+                    : "no region answers now; trying again for " + patience.toSeconds() + " s");
+        }
+        if (lostAt.isEmpty() || noQuorum) {
+            lostAt = OptionalLong.of(System.nanoTime());
+        }
+        return true;
+    }
+
+    /** A read has failed while the stream stays open. */
+    void besideOpenStream() {
+        if (!told.getAndSet(true)) {
+            progress.accept("no region tells how the rollout goes on, so the lines above may be out of date;"
+                    + " still watching. To look at the regions: althing status");
+        }
+    }
+
+    void answered(String region) {
+        if (told.getAndSet(false)) {
+            progress.accept(region + " answers again");
+        }
+    }
+
+    /** All that the watch needs was read, so the next outage has its whole time. */
+    void over() {
+        lostAt = OptionalLong.empty();
+    }
+}
