@@ -32,6 +32,19 @@ class IdleStandbyTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.ROLLED_BACK);
     }
 
+    @Test
+    void nor_of_those_of_a_leader_that_fell_silent_during_the_canary() throws IOException {
+        policy(QUARTER, BRISK, ERRORS);
+        standby().users().perTick = 0;
+        RolloutId id = rollsOutFor(5);
+        world.station(AP).down = true;
+        world.passes(20_000);
+        world.asks(World.ADMIN, Optional.empty(),
+                new Command.RollbackModel(World.DIGITS, Optional.of(World.V2), Optional.empty(), List.of(), "harm"));
+        world.passes(30_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.ROLLED_BACK);
+    }
+
     private RolloutId rolledBackWithoutUsers() throws IOException {
         policy(QUARTER, BRISK, ERRORS);
         standby().users().perTick = 0;

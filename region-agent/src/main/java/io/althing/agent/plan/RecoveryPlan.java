@@ -2,6 +2,7 @@ package io.althing.agent.plan;
 
 import io.althing.registry.Command;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
@@ -43,11 +44,20 @@ final class RecoveryPlan {
         if (late < 0 || (othersFirst && !now.team().alone() && recovery.bypassed())) {
             return List.of();
         }
-        if (recovery.idle() && now.team().leads() && !othersFirst) {
+        if (recovery.idle() && now.team().leads() && !othersFirst && !lostUsers(now, part)) {
             return tell(now, part,
                     new Recovery.RecoveryResult(true, "no request was counted during the rollout or since"));
         }
         return recovery.result(part.policy()).map(result -> tell(now, part, result)).orElseGet(List::of);
+    }
+
+    /** Whether an agent that may have had users fell silent between the request and the rollback. Later reports tell nothing of users. */
+    private static boolean lostUsers(AgentPlan.Situation now, RegionView.Part part) {
+        long back = now.view().targets().stream().filter(target -> target.model().equals(part.rollout().model()))
+                .mapToLong(ServingTarget::index).max().orElse(0);
+        return now.team().others()
+                .anyMatch(other -> other.silent() && !other.report().unused() && other.revision() < back
+                        && !other.at().isBefore(part.rollout().requestedAt()));
     }
 
     private static List<AgentAction> tell(AgentPlan.Situation now, RegionView.Part part,
