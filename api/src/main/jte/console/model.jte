@@ -11,6 +11,7 @@
 @else<p class="lead">${excerpt}</p>
 <details id="whole-description"><summary>The whole description</summary><p class="description">${page.model().description()}</p></details>@endif
 @template.console.namesake(page = page)
+@template.console.silentAgents(layout = page.layout())
 @if(page.segments().held().isPresent())
 !{var held = page.segments().held().get();}
 <p>The segment ${held.name()} of <a href="/console/models/${held.model().value()}">${held.model().value()}</a>: in each region that serves both, this model answers the users whose ${held.attribute()} is ${String.join(" or ", held.values())}.</p>

@@ -8,6 +8,7 @@
 @template.console.layout(layout = page.layout(), subject = rollout.model() + " " + rollout.version(), content = @`
 <h1><a href="/console/models/${rollout.model().value()}">${rollout.model().value()}</a> <a href="/console/models/${rollout.model().value()}/versions/${rollout.version().value()}">${rollout.version().value()}</a> <span class="state">${Words.of(rollout.state())}</span>@if(page.journey().title().isPresent()) <small>${page.journey().title().get()}</small>@endif</h1>
 <p class="lead">${rollout.why()}</p>
+@template.console.silentAgents(layout = page.layout())
 <p>Requested by ${People.requester(rollout)} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
 @for(var approval : rollout.approvals()) Approved by ${People.approver(approval)}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor
 </p>

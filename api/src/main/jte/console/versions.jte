@@ -8,6 +8,7 @@
 <div class="heading"><h1><a href="/console/models/${model}">${model}</a> ${String.join(" and ", columns.stream().map(column -> column.name()).toList())}@if(page.parent().entry().title().isPresent()) <small>${page.parent().entry().title().get()}</small>@endif</h1>
 @if(columns.size() == 1)@template.console.edits(address = "/console/models/" + model + "/versions/" + columns.getFirst().name())@endif</div>
 @template.console.namesake(page = page.parent())
+@template.console.silentAgents(layout = page.parent().layout())
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
 @if(!page.fault().isEmpty())<p class="band" role="alert">${page.fault()}</p>@endif
 @if(page.incompatible())<p class="doubtful">Their inputs or outputs differ, so the newer one cannot be rolled out where the older one is served.</p>@endif

@@ -8,6 +8,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
+import io.althing.registry.Table;
 import io.althing.store.StoreStatus;
 import java.time.Duration;
 import java.util.List;
@@ -23,13 +24,20 @@ import java.util.stream.Collectors;
  * @param silent how long this region has not heard the others; empty if it does
  * @param whole false for the content alone
  * @param models the model that the page is about, if any, and the main model of a segment
+ * @param silentAgents a sentence for each that is silent in a region of that model; its region confirms without it
  */
 public record PageLayout(String title, String section, Region region, Actor actor, Optional<Duration> silent,
-        boolean whole, List<ModelName> models) {
+        boolean whole, List<ModelName> models, List<String> silentAgents) {
     private static final Duration USUAL = Duration.ofSeconds(5);
 
     public PageLayout {
         models = List.copyOf(models);
+        silentAgents = List.copyOf(silentAgents);
+    }
+
+    PageLayout(String title, String section, Region region, Actor actor, Optional<Duration> silent, boolean whole,
+            List<ModelName> models) {
+        this(title, section, region, actor, silent, whole, models, List.of());
     }
 
     static PageLayout of(String title, String section, Region region, Actor actor, StoreStatus status) {
@@ -39,13 +47,16 @@ public record PageLayout(String title, String section, Region region, Actor acto
 
     /** A copy around a whole page, or around nothing. */
     PageLayout with(boolean aWholePage) {
-        return new PageLayout(title, section, region, actor, silent, aWholePage, models);
+        return new PageLayout(title, section, region, actor, silent, aWholePage, models, silentAgents);
     }
 
     /** A copy for a page about the model. */
     PageLayout about(RegistryState state, ModelName name) {
         return new PageLayout(title, section, region, actor, silent, whole,
-                List.of(name, Segment.mainModel(state, name)));
+                List.of(name, Segment.mainModel(state, name)),
+                state.all(Table.TARGETS, name + "/").stream()
+                        .flatMap(target -> state.get(Table.AGENTS, target.region().value()).stream())
+                        .flatMap(agents -> agents.advice().stream()).toList());
     }
 
     /** Whether the reader may change what all regions serve of the page's model. */

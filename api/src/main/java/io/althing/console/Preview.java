@@ -53,6 +53,14 @@ record Preview(RegistryState state, Actor reader) {
         return ending(rollout, new Command.ApproveRollout(rollout.id(), Command.ApprovalMeaning.REJECT, REASON));
     }
 
+    /** Why the reader's approval would be refused; empty if it would not. */
+    String refusedApproval(Rollout rollout) {
+        return outcome(new Command.ApproveRollout(rollout.id(), Command.ApprovalMeaning.APPROVE, REASON),
+                Optional.of(rollout.revision())) instanceof Outcome.Rejected refused
+                        ? "As of now, this would be refused: " + refused.rejection().detail()
+                        : "";
+    }
+
     private String ending(Rollout rollout, Command command) {
         if (!(outcome(command, Optional.of(rollout.revision())) instanceof Outcome.Accepted accepted)) {
             return "";
@@ -63,7 +71,7 @@ record Preview(RegistryState state, Actor reader) {
         return Stream
                 .of(targets(accepted).map(target -> target.region() + serves(target)), kept,
                         retiring(rollout, accepted).stream(),
-                        new Ensembles(state, rollout.model()).brokenBy(accepted).stream())
+                        warnings(rollout.model(), accepted))
                 .flatMap(sentences -> sentences).collect(Collectors.joining(" "));
     }
 
@@ -192,7 +200,13 @@ record Preview(RegistryState state, Actor reader) {
     }
 
     private String broken(ModelName model, Outcome.Accepted accepted) {
-        return new Ensembles(state, model).brokenBy(accepted).map(words -> " " + words).orElse("");
+        return warnings(model, accepted).map(words -> " " + words).collect(Collectors.joining());
+    }
+
+    /** What a change of the model's targets means beside other models. */
+    private Stream<String> warnings(ModelName model, Outcome.Accepted accepted) {
+        return Stream.concat(new Ensembles(state, model).brokenBy(accepted).stream(),
+                new SegmentFallback(state, model).undoing(accepted).stream());
     }
 
     private boolean served(ModelName model) {

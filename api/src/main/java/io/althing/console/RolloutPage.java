@@ -35,12 +35,13 @@ import java.util.stream.Stream;
  * @param approvers the roles whose approval it waits for
  * @param waivable the regions that a person can let go on without a result of their analysis
  * @param onAbort what an abort by the reader would change
+ * @param refusal why the reader's approval would be refused
  * @param onStart the freezes, and what its beginning would end of the rollout before
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<RegionButton> exits, Reach reach,
         Journey journey, boolean approvable,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onReject,
-        String onStart, String onResume,
+        String refusal, String onStart, String onResume,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Difference.Replaced> replaced, List<Shares> shares,
         List<StoryLine> story) {
@@ -164,7 +165,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
             return onReject;
         }
         if (action.name().equals("Approve")) {
-            return onStart.strip();
+            return (onStart + refusal).strip();
         }
         String regions = waivable.stream().map(Region::value).collect(Collectors.joining(", "));
         if (!action.path().endsWith("/resume")) {
@@ -208,18 +209,20 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
         Optional<Recall> recall = state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                 .map(version -> Recall.of(state, rollout.model(), layout).with(preview, rollout.model(),
                         rollout.version()));
+        boolean approvable = rollout.state() == Rollout.State.AWAITING_APPROVAL
+                && layout.reaches(rollout)
+                && Approvals.wanted(state, rollout).stream().anyMatch(layout.actor()::has)
+                && Stream.concat(rollout.requesters().stream(),
+                        rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
+                        .noneMatch(layout.actor().people()::contains);
         return new RolloutPage(layout, recall,
                 recall.map(own -> RegionButton.exits(preview, rollout, own)).orElse(List.of()),
                 Reach.of(state, rollout), Journey.of(state, rollout, now),
-                rollout.state() == Rollout.State.AWAITING_APPROVAL
-                        && layout.reaches(rollout)
-                        && Approvals.wanted(state, rollout).stream().anyMatch(layout.actor()::has)
-                        && Stream.concat(rollout.requesters().stream(),
-                                rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
-                                .noneMatch(layout.actor().people()::contains),
+                approvable,
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
-                preview.abort(rollout), preview.reject(rollout), preview.nextRollout(rollout.model(), rollout.scope()),
+                preview.abort(rollout), preview.reject(rollout), approvable ? preview.refusedApproval(rollout) : "",
+                preview.nextRollout(rollout.model(), rollout.scope()),
                 preview.resumption(rollout.id()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());
@@ -235,8 +238,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
         return new RolloutPage(layout, recall, exits, reach, journey, approvable, approvers, promotion, waivable,
                 onAbort,
-                onReject,
-                onStart, onResume, live,
+                onReject, refusal, onStart, onResume, live,
                 votes, difference, replaced, traffic, happened);
     }
 }

@@ -10,6 +10,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -50,7 +51,10 @@ record TargetSummary(RegistryState state, ServingTarget target, PastRollouts pas
                     + ": its version was rolled back, and it has served no other that never failed. Roll one out there";
         } else if (!coming && target.stable().filter(v -> failed(v)).isPresent()) {
             words = " serves " + target.model() + " " + target.stable().get()
-                    + ", which is quarantined: roll out another version, stop serving there, or lift the quarantine";
+                    + ", which is quarantined: roll out another version, stop serving there, or lift the quarantine"
+                    + state.get(Table.VERSIONS, Table.key(target.model(), target.stable().get()))
+                            .filter(own -> own.quarantine().isEmpty())
+                            .map(copy -> " of its files in " + Segment.mainModel(state, copy.model())).orElse("");
         } else if (kept || (!coming && target.stable().filter(v -> kept(v, latest)).isPresent())) {
             words = " serves " + target.model() + " " + target.stable().get()
                     + ", which was rolled back or aborted there: roll out another version, or stop serving there";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
 import io.althing.registry.Command;
+import io.althing.registry.Papers;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
@@ -42,6 +43,15 @@ class EndedRolloutTest {
     private String rollBack(String version) {
         return region.as(Town.OPERATOR)
                 .post("/v1/models/digits/rollback", "{\"reason\": \"harm\", \"version\": \"" + version + "\"}").body();
+    }
+
+    @Test
+    void a_silent_agent_is_named_wherever_a_rollback_is_checked() {
+        long joined = region.propose(Town.agent(Town.EU), Papers.rollCall(Town.EU, "eu-2", 0)).index();
+        region.propose(Town.agent(Town.EU), Papers.rollCall(Town.EU, "eu-1", 1));
+        region.propose(Town.agent(Town.EU), Papers.rollCall(Town.EU, "eu-1", 1, joined));
+        assertThat(List.of(first, "/console/models/digits", "/console/models/digits/versions/v1"))
+                .allSatisfy(path -> assertThat(page(path)).contains("agent eu-2 of eu-west is silent"));
     }
 
     @Test

@@ -101,6 +101,11 @@ public final class Segments {
                 .or(() -> reason.isBlank() ? quarantined(state, version, main) : Optional.empty()));
     }
 
+    /** Whether two versions give the same answers: reference profiles and examples are not compared. */
+    public static boolean sameFiles(ModelVersion one, ModelVersion other) {
+        return SegmentRollbacks.sameFiles(one, other);
+    }
+
     /** Why a rollout of the version needs a reason: its own quarantine or, in a segment, that of its files. */
     public static Optional<String> quarantine(RegistryState state, ModelVersion version) {
         return version.quarantine()
