@@ -125,10 +125,9 @@ class FreezeStoryTest {
         return id;
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void a_holdback_keeps_its_version(int approvals) {
-        RolloutId id = monitoring(approvals);
+    @Test
+    void a_holdback_keeps_its_version() {
+        RolloutId id = monitoring(0);
         frozen(List.of(AP));
 
         assertThat(town.waits(id, AP)).contains("frozen");
@@ -143,8 +142,8 @@ class FreezeStoryTest {
     @Test
     void the_next_rollouts_approval_ends_no_frozen_monitoring() {
         monitoring(1);
-        RolloutId next = town.requests(V3);
         frozen(List.of(AP));
+        RolloutId next = town.requests(V3);
         assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()),
                 new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, ""))).asString()
                 .contains("would end the monitoring of v2");

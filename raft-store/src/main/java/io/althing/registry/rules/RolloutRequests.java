@@ -274,7 +274,10 @@ final class RolloutRequests {
         List<RegionPolicy.Gates> gates = plan.scope().stream()
                 .map(region -> ModelPolicies.of(context.state(), policySet, region, command.model()).gates()).toList();
         Rollout.State first = Approvals.needed(gates) > 0 ? Rollout.State.AWAITING_APPROVAL : Rollout.State.RUNNING;
-        Optional<Outcome> monitored = Succession.monitoringGoesOn(context, command.model());
+        Optional<Outcome> monitored = first == Rollout.State.AWAITING_APPROVAL
+                && context.follows(FeatureLevel.IDLE_STEPS)
+                        ? Succession.monitoringAsked(context, command.model())
+                        : Succession.monitoringGoesOn(context, command.model());
         if (monitored.isPresent()) {
             return monitored.get();
         }

@@ -138,10 +138,15 @@ final class Succession {
 
     /** Why the model's next rollout may not end the monitoring of the one before. */
     static Optional<Outcome> monitoringGoesOn(DecisionContext context, ModelName model) {
+        return monitoringAsked(context, model).or(() -> Freezes.monitoring(context, model));
+    }
+
+    /** Refuses the model's next rollout while a region has asked in the monitoring of the one before. */
+    static Optional<Outcome> monitoringAsked(DecisionContext context, ModelName model) {
         RegistryState state = context.state();
         return Rollbacks.running(state, model).filter(r -> r.state() == Rollout.State.MONITORING)
                 .filter(r -> Rollbacks.parts(state, r).stream().anyMatch(part -> Questions.inMonitoring(state, part)))
-                .map(r -> inFlight(context, model, r.id())).or(() -> Freezes.monitoring(context, model));
+                .map(r -> inFlight(context, model, r.id()));
     }
 
     static Outcome voting(Rollout former) {
