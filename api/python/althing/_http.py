@@ -47,6 +47,10 @@ class Answer:
     retry_after: int = 0
 
 
+# some firewalls refuse a request without one
+_AGENT = {"User-Agent": "althing-python"}
+
+
 def exchange(
     method: str, url: str, headers: dict[str, str], body: bytes | Iterator[bytes] | None, seconds: float, authorities: Path | None
 ) -> Answer:
@@ -56,7 +60,7 @@ def exchange(
     try:
         connection.sock.settimeout(seconds)
         try:
-            connection.request(method, parts.path + ("?" + parts.query if parts.query else ""), body, headers)
+            connection.request(method, parts.path + ("?" + parts.query if parts.query else ""), body, {**_AGENT, **headers})
         except (ConnectionError, ssl.SSLError):
             pass  # a server that refuses a body may say why before it has read all
         response = connection.getresponse()

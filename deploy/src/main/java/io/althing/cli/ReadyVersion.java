@@ -64,7 +64,8 @@ final class ReadyVersion {
                             name + " is registered, but whether it is ready cannot be read: " + e.text(), e)
                             .withRule(NOT_READY);
                 }
-                trouble = ", when a region last answered (" + e.text() + ")";
+                trouble = ", when a region last answered ("
+                        + (e instanceof ApiProblemException said ? said.problem().title() : e.text()) + ")";
             }
         }
         return version;

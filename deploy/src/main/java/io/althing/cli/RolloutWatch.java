@@ -33,6 +33,7 @@ final class RolloutWatch {
     /** In the same units: five minutes. The cluster gives up no region for a rollout that has ended. */
     private static final int CONFIRMATION = 30;
     private static final int TRIES_BETWEEN_READS = 10;
+    private static final String GAP = "no stream gave the last events, so they are missing";
 
     private final ClusterOptions cluster;
     private final String rollout;
@@ -95,7 +96,10 @@ final class RolloutWatch {
                 RolloutShares served = RolloutShares.read(client, now.json());
                 outage.answered(now.region());
                 List<String> begun = waits.begun(now.json());
-                if (lastSeen.isEmpty() || ended.isPresent()) {
+                if (shown && lastSeen.isEmpty() && !state.equals(shownState)) {
+                    cluster.progress(GAP);
+                }
+                if (lastSeen.isEmpty() || ended.isPresent() || events.isNone()) {
                     now.json().path("parts").valueStream().filter(part -> part.path("step").asInt() < 0)
                             .forEach(part -> notBegun.add(Views.text(part, "region")));
                     showWhole(now, served);
@@ -232,7 +236,7 @@ final class RolloutWatch {
             Optional<ApiResponse> now = Optional.empty();
             while (now.stream().allMatch(
                     read -> read.region().equals(events.region()) && position(read.json()).equals(position(atStart))
-                            && toConfirm.filter(CompletableFuture::isCancelled).isEmpty())) {
+                            && toConfirm.filter(timer -> timer.isCancelled() || events.isNone()).isEmpty())) {
                 Thread.sleep(betweenReads);
                 now = readAgain(client);
                 if (now.isEmpty() && !Thread.currentThread().isInterrupted()) {
@@ -273,8 +277,13 @@ final class RolloutWatch {
             return client.events(lastSeen);
         } catch (UserError none) {
             // a refused stream does not say why; a refused read does. After a good one the failure may have passed
-            read(client);
-            return client.events(lastSeen);
+            String region = read(client).region();
+            try {
+                return client.events(lastSeen);
+            } catch (UserError still) {
+                outage.withoutStream(still);
+                return EventStream.none(region);
+            }
         }
     }
 
@@ -294,7 +303,9 @@ final class RolloutWatch {
 
     /** Prints the events that have led to the state. The outcome is known, so streams that keep failing are given up. */
     private void catchUp(ApiClient client, EventStream first, String state) {
-        followUntil(first, state);
+        if (!first.isNone()) {
+            followUntil(first, state);
+        }
         for (int more = 1; more < EMPTY_STREAMS_AT_ONCE && !shownState.equals(state); more++) {
             try (EventStream next = client.connectedFirst().events(lastSeen)) {
                 followUntil(next, state);
@@ -303,7 +314,7 @@ final class RolloutWatch {
             }
         }
         if (!shownState.equals(state)) {
-            cluster.progress("no stream gave the last events, so they are missing");
+            cluster.progress(GAP);
         }
     }
 

@@ -16,6 +16,7 @@ final class WatchOutage {
     private final AtomicBoolean told = new AtomicBoolean();
     /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
     private OptionalLong lostAt = OptionalLong.empty();
+    private boolean polls;
 
     WatchOutage(Consumer<String> progress, Duration patience) {
         this.progress = progress;
@@ -49,6 +50,14 @@ final class WatchOutage {
             progress.accept("no region tells how the rollout goes on, so the lines above may be out of date;"
                     + " still watching. To look at the regions: althing status");
         }
+    }
+
+    /** Reads work, but no region gives a stream, as behind a proxy that holds it back. */
+    void withoutStream(UserError why) {
+        if (!polls) {
+            progress.accept(why.text() + "\nreading the rollout from time to time instead");
+        }
+        polls = true;
     }
 
     void answered(String region) {

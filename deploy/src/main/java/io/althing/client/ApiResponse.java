@@ -84,7 +84,7 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         }
         // a proxy such as Envoy says 503, and Tyk 500, also if it lost its node after it had passed the request on
         boolean lostNode = errorOfProxy()
-                ? problem.unavailable() || status == FAILED
+                ? status >= FAILED
                 : problem.unavailable() && document.isEmpty();
         return toChange && lostNode ? problem.withUnknownOutcome() : problem;
     }

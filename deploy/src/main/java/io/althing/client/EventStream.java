@@ -8,11 +8,14 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** A region's server-sent events, changes of tags apart, one CloudEvent at a time. Not thread-safe, but {@link #close} may come from any thread. */
 public final class EventStream implements AutoCloseable {
     private final String region;
-    private final EventSource source;
+    /** Empty if the region gives no stream. */
+    private final Optional<EventSource> source;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     /**
      * One event.
@@ -28,15 +31,24 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    private EventStream(String region, EventSource source) {
+    private EventStream(String region, Optional<EventSource> source) {
         this.region = region;
         this.source = source;
     }
 
     static EventStream open(HttpClient http, ApiClient.Place place, Peers known, Optional<String> lastEventId)
             throws IOException, InterruptedException {
-        return new EventStream(place.region(), EventSource.open(http,
-                known.request(URI.create(place.api() + "/v1/events?tags=false")), lastEventId));
+        return new EventStream(place.region(), Optional.of(EventSource.open(http,
+                known.request(URI.create(place.api() + "/v1/events?tags=false")), lastEventId)));
+    }
+
+    /** Stands in for a stream that cannot be opened: it has no events, and ends when it is closed. */
+    public static EventStream none(String region) {
+        return new EventStream(region, Optional.empty());
+    }
+
+    public boolean isNone() {
+        return source.isEmpty();
     }
 
     /** The region that sends it. */
@@ -46,13 +58,17 @@ public final class EventStream implements AutoCloseable {
 
     /** Waits for the next event; empty when the stream ended. */
     public Optional<Occurred> next() throws IOException {
-        Optional<EventSource.Event> event = source.next();
+        if (source.isEmpty()) {
+            closed.join();
+            return Optional.empty();
+        }
+        Optional<EventSource.Event> event = source.get().next();
         return event.isEmpty() ? Optional.empty() : Optional.of(parse(event.get().data()));
     }
 
     /** Where to resume after what was read; empty until the region has said where the stream begins. */
     public Optional<String> lastId() {
-        return source.lastId();
+        return source.flatMap(EventSource::lastId);
     }
 
     private static Occurred parse(String data) throws IOException {
@@ -63,8 +79,11 @@ public final class EventStream implements AutoCloseable {
 
     @Override
     public void close() {
+        closed.complete(null);
         try {
-            source.close();
+            if (source.isPresent()) {
+                source.get().close();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,5 +1,6 @@
 package io.althing.client;
 
+import io.althing.http.Problem;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.net.URI;
@@ -121,15 +122,17 @@ final class NoApiException extends IOException {
         }
     }
 
-    /** API gateways answer in JSON with fields that the API's problems do not have. */
+    /** API gateways answer in JSON with fields that the API's problems do not have, or with problems of their own. */
     static boolean isForeign(String type, byte[] body) {
-        if (type.startsWith("application/json")) {
-            try {
-                return OF_GATEWAYS.stream().anyMatch(JsonNodes.mapper().readTree(body)::has);
-            } catch (IOException notJson) {
-                return true;
+        try {
+            if (type.startsWith("application/problem+json")) {
+                return body.length > 0
+                        && !JsonNodes.mapper().readTree(body).path("type").asText().startsWith(Problem.TYPES);
             }
+            return !type.startsWith("application/json")
+                    || OF_GATEWAYS.stream().anyMatch(JsonNodes.mapper().readTree(body)::has);
+        } catch (IOException notJson) {
+            return true;
         }
-        return type.startsWith("text/") || type.isEmpty();
     }
 }

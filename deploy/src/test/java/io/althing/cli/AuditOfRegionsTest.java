@@ -341,7 +341,9 @@ class AuditOfRegionsTest extends AuditRegionsSetUp {
         balancer.server().createContext("/audit/tile/", exchange -> {
             Path file = nodes.get(turn.getAndIncrement() % nodes.size())
                     .resolve(exchange.getRequestURI().getPath().substring("/audit/".length()));
-            byte[] body = Files.exists(file) ? Files.readAllBytes(file) : new byte[]{'{', '}'};
+            byte[] body = Files.exists(file)
+                    ? Files.readAllBytes(file)
+                    : "{\"type\": \"https://althing.io/problems/not-found\"}".getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type",
                     Files.exists(file) ? "application/octet-stream" : "application/problem+json");
             exchange.sendResponseHeaders(Files.exists(file) ? 200 : 404, body.length);

@@ -89,6 +89,27 @@ class RolloutWatchTest {
     }
 
     @Test
+    void a_watch_without_a_stream_reads_the_rollout_until_it_ends(@TempDir Path dir) throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ExitCodesTest.ID;
+            us.answer(EVENTS, 403, "{}").answer(read, 200, "{\"rollout\": {\"state\": \"running\"}}");
+            us.beforeAnswer = () -> {
+                if (us.asked.stream().filter(asked -> asked.line().equals(read)).count() > 30) {
+                    us.answer(read, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+                }
+            };
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+            var said = new StringWriter();
+
+            new CommandLine(new ExitCodesTest.QuickWatch()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                    .execute("--target", file.toString());
+
+            assertThat(said.toString()).containsOnlyOnce("from time to time").contains("are missing", "was aborted");
+        }
+    }
+
+    @Test
     void a_watch_outlasts_a_moment_in_which_its_only_region_gives_no_answer(@TempDir Path dir) throws Exception {
         try (var us = new FakeRegion("us-east")) {
             String read = "GET /v1/rollouts/" + ID;
