@@ -108,7 +108,7 @@ class Client:
             description=description,
             artifacts=[each.artifact() for each in sorted(files, key=lambda each: each.name)],
             ioSchema=schema,
-            lineage=_lineage({} if lineage is None else lineage),
+            lineage=_lineage(model, {} if lineage is None else lineage),
             metrics=_values.metrics({} if metrics is None else metrics),
         )
         with self._api.before_change(key):
@@ -177,10 +177,10 @@ class Client:
         return version_of(self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(version)}"))
 
     def start_rollout(
-        self, model: str, version: str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
+        self, model: str, version: Version | str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
     ) -> Rollout:
         """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
-        body = _given(model=model, version=_name(version), regions=_regions(regions), reason=reason)
+        body = _given(model=model, version=_version(model, version), regions=_regions(regions), reason=reason)
         started = self._api.post("/v1/rollouts", body, key)
         with contextlib.suppress(AlthingError):
             for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
@@ -246,16 +246,16 @@ class Client:
     def rollback(
         self,
         model: str,
-        version: str | None = None,
+        version: Version | str | None = None,
         *,
         reason: str,
-        to: str | None = None,
+        to: Version | str | None = None,
         regions: Iterable[str] | None = None,
         key: Key | None = None,
     ) -> Rollback:
         """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
         path = f"/v1/models/{_segment(model)}"
-        names = {field: _name(name) for field, name in _given(version=version, to=to).items()}
+        names = {field: _version(model, name) for field, name in _given(version=version, to=to).items()}
         body = {**names, **_given(reason=reason, regions=_regions(regions))}
         with self._api.before_change(key):
             # a read passes a partitioned region sooner than a change does
@@ -300,6 +300,14 @@ def _name(name: str) -> str:
     return str(name)
 
 
+def _version(model: str, version: Version | str) -> str:
+    if not isinstance(version, Version):
+        return _name(version)
+    if version.model != _name(model):
+        raise InvalidInput(f"{version.model} {version.version} is no version of {_name(model)}")
+    return version.version
+
+
 def _segment(name: str) -> str:
     return quote(_name(name), safe="", errors="replace")
 
@@ -330,10 +338,11 @@ def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:
     return str(refusal).replace(refusal.field, f"{place[1]}[{names[int(place[2])][:80]!r}]")
 
 
-def _lineage(lineage: Mapping[str, Any]) -> Json:
+def _lineage(model: str, lineage: Mapping[str, Any]) -> Json:
     # subprocess.check_output gives a commit as bytes with a line end
     fields: Json = {name: each.decode(errors="replace") if isinstance(each, bytes) else each for name, each in _given(**lineage).items()}
     fields = {name: each.value if isinstance(each, Enum) else each for name, each in fields.items()}
+    fields.update({name: _version(model, fields[name]) for name in ("parent", "base") if isinstance(fields.get(name), Version)})
     if isinstance(fields.get("code"), str):
         fields["code"] = fields["code"].strip()
     parameters = fields.pop("parameters", {})

@@ -288,7 +288,8 @@ class ClientTest(unittest.TestCase):
         self.assertTrue(version.ready)
         self.assertEqual(({"auc": "0.5"}, {"depth": "3"}), (version.metrics, version.lineage["parameters"]))
 
-        rollout = self.client.start_rollout(self.model, "v1", regions=[US["region"]])
+        self.assertRaises(althing.InvalidInput, self.client.start_rollout, "another", version)
+        rollout = self.client.start_rollout(self.model, version, regions=[US["region"]])
         told = []
         self.assertRaises(althing.TimedOut, self.client.watch, rollout, timeout=0, progress=told.append)
         self.assertIn("althing rollout approve " + rollout.id, "".join(told))
