@@ -123,8 +123,9 @@ final class PageServer {
         context.response().putHeader("Althing-Reader", URLEncoder.encode(actor.id(), StandardCharsets.UTF_8))
                 .putHeader("Althing-Reader-Roles", layout.roles());
         Context loop = context.vertx().getOrCreateContext();
-        // nobody approves their own request, or twice
-        boolean personal = draft.template().equals("rollout") && layout.has(Actor.Role.APPROVER);
+        // nobody approves their own request, or twice; a refusal for want of rights names its reader
+        boolean personal = actor.limits().isPresent() || draft.template().equals("edit")
+                || (draft.template().equals("rollout") && layout.has(Actor.Role.APPROVER));
         String key = context.request().uri() + " " + actor.roles() + actor.limits() + (personal ? actor.people() : "")
                 + layout.silent().map(Duration::toSeconds) + " " + api.store().audit().size() + " "
                 + api.clock().instant().getEpochSecond() / RENEWED;

@@ -226,7 +226,7 @@ record Preview(RegistryState state, Actor reader) {
             return "";
         }
         String names = served.stream()
-                .filter(each -> !each.equals(version) && staysServed(new VersionRef(model, each), after))
+                .filter(each -> !each.equals(version) && staysServed(new VersionRef(model, each), regions, after))
                 .filter(each -> outcome(new Command.RollbackModel(model, Optional.of(each), Optional.empty(), regions,
                         REASON)) instanceof Outcome.Accepted accepted
                         && targets(accepted).anyMatch(
@@ -247,8 +247,8 @@ record Preview(RegistryState state, Actor reader) {
                         target -> state.get(Table.SERVED, Table.key(model, target.region(), version)).isPresent());
     }
 
-    private boolean staysServed(VersionRef version, Outcome.Accepted after) {
-        return keeping(version, List.of(), after).findAny().isPresent()
+    private boolean staysServed(VersionRef version, List<Region> asked, Outcome.Accepted after) {
+        return keeping(version, asked, after).findAny().isPresent()
                 || targets(after).filter(target -> target.model().equals(version.model()))
                         .flatMap(target -> Stream.concat(target.stable().stream(),
                                 target.canary().map(CanaryShare::version).stream()))

@@ -121,7 +121,7 @@ async function show() {
       throw new Error(refusal);
     }
     if (answer.status !== 304) {
-      const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('#content');
+      const fresh = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('#content > #cut-off')?.parentElement;
       if (!fresh) throw new Error(`status ${answer.status}`);
       if (still()) {
         patch(content.querySelector('#cut-off'), fresh.querySelector('#cut-off'));
@@ -387,8 +387,8 @@ async function send() {
   if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
-  // a node that is behind still forwards a rollback, and the leader would choose a version that this page has never shown
-  const unsure = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version && content.querySelector('#cut-off .band');
+  // a node that is behind or silent may still forward a rollback, and the leader would choose a version that this page has never shown
+  const unsure = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version && (!silence.hidden || content.querySelector('#cut-off .band'));
   const version = (sent.unsettled && sent.body && post.endsWith('/rollback') && JSON.parse(sent.body).version) || unsure && named(dialog.querySelector('#ask-what').textContent);
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});

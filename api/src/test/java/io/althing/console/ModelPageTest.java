@@ -37,6 +37,17 @@ class ModelPageTest {
     }
 
     @Test
+    void a_rollback_in_one_region_does_not_warn_about_a_canary_that_leaves_with_it() {
+        Town plain = Town.serving();
+        plain.live(Town.V2);
+        var id = plain.rollout(Town.V3);
+        List.of(Town.AP, Town.US).forEach(region -> plain.advance(id, region));
+        plain.confirmAll();
+        assertThat(new Preview(plain.state(), Town.OPERATOR).wayBack(Town.DIGITS, List.of(Town.V2, Town.V3), Town.V2,
+                List.of(Town.AP))).isEmpty();
+    }
+
+    @Test
     void a_model_that_was_stopped_is_not_shown_as_served_until_now() {
         town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));

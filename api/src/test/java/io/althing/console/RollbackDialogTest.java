@@ -31,6 +31,18 @@ class RollbackDialogTest extends RollbackDialogSetUp {
                 .contains("v3 is rolled back, and will not be served in ap-south. If another version does harm");
     }
 
+    @Test
+    void a_silent_node_is_asked_for_the_version_that_the_dialog_names() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        browser.value("window.fetch = async (to, how) => (window.posted ||= how.body,"
+                + " new Response('<div id=content>Bad gateway</div>', {status: 502})); true");
+        browser.await("!document.querySelector('#silence').hidden");
+        assertThat(browser.text()).doesNotContain("Bad gateway");
+        confirmUntil("window.posted !== undefined");
+        assertThat(browser.value("posted").asText()).contains("\"version\":\"v3\"");
+    }
+
     private void v2FollowsV1AndV3FollowsV2() {
         Moves.replace(region, Town.V2, Town.EU);
         Moves.register(region, Town.V3);
