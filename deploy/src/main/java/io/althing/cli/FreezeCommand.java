@@ -40,7 +40,7 @@ final class FreezeCommand implements Callable<Integer> {
     @Option(names = "--until", paramLabel = "WHEN", description = "monday, 'monday 14:00', tomorrow, 18:00, 2026-01-31, 2026-01-31T12:00Z, or a length such as 12h or 3d. Times are in your zone; a day alone means 09:00")
     private Optional<String> until = Optional.empty();
 
-    @Option(names = "--reason", description = "why; shown with every rollout that waits, and kept in the audit log")
+    @Option(names = "--reason", description = "why; shown with every rollout that waits for it, and kept in the audit log")
     private Optional<String> reason = Optional.empty();
 
     @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)")

@@ -13,6 +13,8 @@ import io.althing.client.UserError;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +109,8 @@ final class RolloutWatch {
                             .filter(wait -> wait.equals(LongWaits.RECOVERY) || (cluster.json() && ended.isEmpty()))
                             .forEach(cluster::progress);
                 } else {
-                    begun.forEach(cluster::progress);
+                    // older events may follow
+                    begun.forEach(wait -> cluster.progress(Instant.now().truncatedTo(ChronoUnit.MILLIS) + "  " + wait));
                 }
                 if (ended.isPresent()) {
                     if (monitoring && !cluster.json()) {

@@ -103,6 +103,14 @@ class LogsCommandTest extends AlthingSetUp {
     }
 
     @Test
+    void a_recent_restart_does_not_hide_the_crash_before_it() throws IOException {
+        append("us-east/node", line(1, "INFO", "first") + "Terminating due to java.lang.OutOfMemoryError\n"
+                + line(9, "INFO", "started"));
+
+        assertThat(logs("--since=2020-01-31T12:00:05Z")).hasSize(2).first().asString().contains("OutOfMemoryError");
+    }
+
+    @Test
     void the_cause_of_a_failed_start_is_as_recent_as_its_last_line() throws IOException {
         append("us-east/node", line(1, "INFO", "first")
                 + "Unrecognized VM option 'X'\nError: Could not create the Java Virtual Machine.\n");

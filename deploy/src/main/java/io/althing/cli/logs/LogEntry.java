@@ -18,8 +18,9 @@ import java.util.regex.Pattern;
  *
  * @param fields as a JSON log has them, with {@code message} and perhaps {@code logger} and {@code error}
  * @param more the lines that followed the first in a text log, such as a stack trace
+ * @param latest when it was written at the latest: a process's last words have no time of their own
  */
-record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more) {
+record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more, Instant latest) {
     private static final Pattern TEXT = Pattern
             .compile("(\\d{4}-\\S+Z) (TRACE|DEBUG|INFO|WARN|ERROR) +(\\S+) *(.*)", Pattern.DOTALL);
     /** How the command line and Java begin the last words of a process. */
@@ -50,13 +51,14 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more)
     }
 
     private static LogEntry of(String time, String level, ObjectNode fields) {
-        return new LogEntry(Instant.parse(time), Level.valueOf(level.toLowerCase(Locale.ROOT)), fields, List.of());
+        Instant at = Instant.parse(time);
+        return new LogEntry(at, Level.valueOf(level.toLowerCase(Locale.ROOT)), fields, List.of(), at);
     }
 
     /** An entry for a line that the process printed past its logger. */
     static LogEntry untimed(String line, Instant time, Level usual) {
         return new LogEntry(time, isFatal(line) ? Level.error : usual, JsonNodes.object().put("message", line),
-                List.of());
+                List.of(), time);
     }
 
     static boolean isFatal(String line) {
@@ -64,7 +66,12 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more)
     }
 
     LogEntry with(Instant otherTime, List<String> following) {
-        return new LogEntry(otherTime, level, fields, List.copyOf(following));
+        return new LogEntry(otherTime, level, fields, List.copyOf(following),
+                otherTime.isAfter(latest) ? otherTime : latest);
+    }
+
+    LogEntry writtenBefore(LogEntry next) {
+        return new LogEntry(time, level, fields, more, next.time());
     }
 
     /** In the form of a text log. */

@@ -75,7 +75,7 @@ public final class LogsCommand implements Callable<Integer> {
         int width = files.keySet().stream().mapToInt(String::length).max().orElse(0);
         try (var logs = new MergedLogs(files.entrySet().stream()
                 .map(file -> new ProcessLog(file.getKey(), file.getValue(), follow)).toList(), clock)) {
-            show(logs, entry -> entry.level().compareTo(level) >= 0 && !entry.time().isBefore(from), width);
+            show(logs, entry -> entry.level().compareTo(level) >= 0 && !entry.latest().isBefore(from), width);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

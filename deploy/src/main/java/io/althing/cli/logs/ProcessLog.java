@@ -68,7 +68,7 @@ final class ProcessLog implements Closeable {
         }
         time = !timed && unread.isEmpty() && file.changed().isAfter(time) ? file.changed() : first.time();
         level = first.level();
-        return first.with(time, more);
+        return unreadEntry.filter(next -> fatal).map(first::writtenBefore).orElse(first).with(time, more);
     }
 
     private boolean advance() throws IOException {
