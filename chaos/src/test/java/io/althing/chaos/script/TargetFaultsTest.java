@@ -69,19 +69,20 @@ class TargetFaultsTest {
             String asked = exchange.getRequestURI().getPath().substring(1, 2);
             String node = asked.equals("x") ? balanced(exchange.getRemoteAddress()) : asked;
             String path = exchange.getRequestURI().getPath().substring(2);
-            byte[] body = (switch (path) {
+            int status = switch (path) {
+                case "/v1/cluster", "/v1/agents", "/v1/regions/eu-west", "/status" -> 200;
+                case "/v1/tokens" -> admin ? 200 : 403;
+                case "/v1/regions" -> cutOff.contains(node) ? 503 : 200;
+                default -> 404;
+            };
+            byte[] body = (status != 200 ? "{\"type\": \"https://althing.io/problems/refused\"}" : switch (path) {
                 case "/v1/agents" -> "{\"items\": [" + AGENTS.getOrDefault(node, "") + "]}";
                 case "/v1/regions/eu-west" -> REGION;
                 case "/v1/regions" -> REGIONS;
                 default -> STATUS.formatted(node, node.equals("a"));
             }).getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/problem+json");
-            exchange.sendResponseHeaders(switch (path) {
-                case "/v1/cluster", "/v1/agents", "/v1/regions/eu-west", "/status" -> 200;
-                case "/v1/tokens" -> admin ? 200 : 403;
-                case "/v1/regions" -> cutOff.contains(node) ? 503 : 200;
-                default -> 404;
-            }, body.length);
+            exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
