@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,7 +86,7 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more,
 
     /** In the form of a JSON log. */
     ObjectNode json(String source) {
-        String sortable = time.getNano() == 0 ? TIME.format(time) : time.toString();
+        String sortable = time.equals(time.truncatedTo(ChronoUnit.SECONDS)) ? TIME.format(time) : time.toString();
         ObjectNode json = JsonNodes.object().put("source", source).put("time", sortable).put("level",
                 levelName());
         fields.properties().forEach(field -> json.putIfAbsent(field.getKey(), field.getValue()));
