@@ -134,9 +134,7 @@ class Client:
                 try:
                     self._api.upload(file, only=self._api.node)
                 except AlthingError as error:
-                    warnings.warn(
-                        f"the version is registered, but only {holder} has {file.name}: {error}", stacklevel=3
-                    )
+                    _warn_of_change(f"the version is registered, but only {holder} has {file.name}: {error}", stacklevel=3)
                     return False
         return True
 
@@ -172,9 +170,9 @@ class Client:
                     next_upload, pause = time.monotonic() + pause, min(2 * pause, 256)
         return version
 
-    def version(self, model: str, version: str) -> Version:
+    def version(self, model: str, version: Version | str) -> Version:
         """A registered version as it is now."""
-        return version_of(self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(version)}"))
+        return version_of(self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(_version(model, version))}"))
 
     def start_rollout(
         self, model: str, version: Version | str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
@@ -184,7 +182,7 @@ class Client:
         started = self._api.post("/v1/rollouts", body, key)
         with contextlib.suppress(AlthingError):
             for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
-                warnings.warn(words, stacklevel=2)
+                _warn_of_change(words, stacklevel=2)
         return rollout_of(started)
 
     def _doubts(self, started: Json, *, overrides: bool, everywhere: bool) -> Iterator[str]:
@@ -263,13 +261,13 @@ class Client:
         raw = self._api.post(path + "/rollback", body, key)
         done = Rollback(raw.get("version"), raw["regions"], raw.get("remaining", []), raw)
         if done.remaining:
-            warnings.warn(
+            _warn_of_change(
                 f"{', '.join(done.remaining)} still serve {model} {done.version}, having served no other good version;"
                 f" to serve nothing there: althing model stop {_name(model)} --regions {','.join(done.remaining)} --reason TEXT",
                 stacklevel=2,
             )
         for other in raw.get("displaced", []):
-            warnings.warn(
+            _warn_of_change(
                 f"this also ends rollout {other['rollout']} of {other['version']} in {', '.join(other['regions'])};"
                 " if you still want that version there, it needs a new rollout",
                 stacklevel=2,
@@ -286,6 +284,14 @@ class Client:
         of an agent's operations port. Without a `token`: ALTHING_OPERATIONS_TOKEN, or `operations` in tokens.json.
         """
         return _labels.send(self._cluster, model, labels, to, token)
+
+
+def _warn_of_change(words: str, stacklevel: int) -> None:
+    """The change is made, so a filter that turns warnings into errors must not make it look failed."""
+    try:
+        warnings.warn(words, stacklevel=stacklevel + 1)
+    except UserWarning:
+        print(f"warning: {words}", file=sys.stderr)
 
 
 def _given(**fields: Any) -> Json:
@@ -347,7 +353,11 @@ def _lineage(model: str, lineage: Mapping[str, Any]) -> Json:
         fields["code"] = fields["code"].strip()
     parameters = fields.pop("parameters", {})
     lists: Json = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
-    lists = {name: [items] if isinstance(items, str) else sorted(items) for name, items in lists.items()}
+    lists = {name: [items] if isinstance(items, (str, Version)) else items for name, items in lists.items()}
+    lists = {
+        name: sorted(f"{each.model}:{each.version}" if isinstance(each, Version) else each for each in items)
+        for name, items in lists.items()
+    }
     return {**_values.texts(fields), **lists, "parameters": _values.texts(parameters)}
 
 

@@ -14,6 +14,7 @@ import unittest
 import urllib.error
 import urllib.request
 import uuid
+import warnings
 from collections import OrderedDict
 from decimal import Decimal
 from enum import Enum
@@ -230,6 +231,12 @@ class ClientTest(unittest.TestCase):
         with self.assertWarnsRegex(UserWarning, "model stop pay --regions eu-west --reason"):
             self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
 
+    def test_a_warning_after_a_change_raises_nothing_where_warnings_are_errors(self):
+        with warnings.catch_warnings(), contextlib.redirect_stderr(io.StringIO()) as said:
+            warnings.simplefilter("error")
+            self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
+        self.assertIn("model stop pay", said.getvalue())
+
     def test_a_rollback_names_the_rollout_of_another_version_that_it_ends(self):
         with self.assertWarnsRegex(UserWarning, "ends rollout R of v3 in us-east"):
             self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
@@ -289,6 +296,8 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(({"auc": "0.5"}, {"depth": "3"}), (version.metrics, version.lineage["parameters"]))
 
         self.assertRaises(althing.InvalidInput, self.client.start_rollout, "another", version)
+        self.assertEqual("v1", self.client.version(self.model, version).version)
+        self.assertEqual([f"{self.model}:v1"], _client._lineage("ensemble", {"components": [version]})["components"])
         rollout = self.client.start_rollout(self.model, version, regions=[US["region"]])
         told = []
         self.assertRaises(althing.TimedOut, self.client.watch, rollout, timeout=0, progress=told.append)
