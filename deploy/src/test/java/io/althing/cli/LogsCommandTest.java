@@ -105,9 +105,9 @@ class LogsCommandTest extends AlthingSetUp {
     @Test
     void a_recent_restart_does_not_hide_the_crash_before_it() throws IOException {
         append("us-east/node", line(1, "INFO", "first") + "Terminating due to java.lang.OutOfMemoryError\n"
-                + line(9, "INFO", "started"));
+                + "althing: port in use\n" + line(9, "INFO", "started"));
 
-        assertThat(logs("--since=2020-01-31T12:00:05Z")).hasSize(2).first().asString().contains("OutOfMemoryError");
+        assertThat(logs("--since=2020-01-31T12:00:05Z")).hasSize(3).first().asString().contains("OutOfMemoryError");
     }
 
     @Test

@@ -71,8 +71,8 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more,
                 otherTime.isAfter(latest) ? otherTime : latest);
     }
 
-    LogEntry writtenBefore(LogEntry next) {
-        return new LogEntry(time, level, fields, more, next.time());
+    LogEntry writtenBy(Instant end) {
+        return new LogEntry(time, level, fields, more, end);
     }
 
     /** In the form of a text log. */

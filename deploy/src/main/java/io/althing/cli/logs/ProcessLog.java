@@ -10,20 +10,22 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 
 /** The entries of one process's log, in the order in which they were written. One thread. */
 final class ProcessLog implements Closeable {
     private final String name;
     private final Path path;
     private final GrowingFile file;
-    /** Several only at the file's beginning, until an entry tells the time. */
-    private final Queue<LogEntry> ahead = new ArrayDeque<>();
+    /** Several only at the file's beginning and in a run of last words, until an entry or the file's end tells the time. */
+    private final Deque<LogEntry> ahead = new ArrayDeque<>();
     private Optional<String> unread = Optional.empty();
     private Optional<LogEntry> unreadEntry = Optional.empty();
     private Instant time = Instant.EPOCH;
+    /** Whether the entry that was read last is a last word, and another follows it. */
+    private boolean inLastWords;
     private LogEntry.Level level = LogEntry.Level.warn;
 
     /** @param name such as {@code us-east/node} */
@@ -44,10 +46,13 @@ final class ProcessLog implements Closeable {
      */
     Optional<LogEntry> next() throws InterruptedException {
         try {
-            while ((ahead.isEmpty() || time.equals(Instant.EPOCH)) && (unread.isPresent() || advance())) {
+            while ((ahead.isEmpty() || time.equals(Instant.EPOCH) || inLastWords)
+                    && (unread.isPresent() || advance())) {
                 ahead.add(entry());
             }
-            return Optional.ofNullable(ahead.poll()).map(entry -> entry.with(time, entry.more()));
+            Instant latest = ahead.isEmpty() ? time : ahead.getLast().latest();
+            return Optional.ofNullable(ahead.poll()).map(entry -> entry.writtenBy(latest)
+                    .with(entry.time().equals(Instant.EPOCH) ? time : entry.time(), entry.more()));
         } catch (ClosedByInterruptException e) {
             throw (InterruptedException) new InterruptedException().initCause(e);
         } catch (IOException e) {
@@ -68,7 +73,9 @@ final class ProcessLog implements Closeable {
         }
         time = !timed && unread.isEmpty() && file.changed().isAfter(time) ? file.changed() : first.time();
         level = first.level();
-        return unreadEntry.filter(next -> fatal).map(first::writtenBefore).orElse(first).with(time, more);
+        inLastWords = fatal && unread.isPresent() && unreadEntry.isEmpty();
+        return unreadEntry.filter(next -> fatal).map(next -> first.writtenBy(next.time())).orElse(first).with(time,
+                more);
     }
 
     private boolean advance() throws IOException {
