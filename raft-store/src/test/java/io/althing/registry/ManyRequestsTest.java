@@ -45,6 +45,14 @@ class ManyRequestsTest {
     }
 
     @Test
+    void a_refusal_speaks_of_frozen_rollouts_only_if_there_are_any() {
+        RolloutId other = request(1);
+        town.rollout(Town.V2);
+        freeze("a*");
+        assertThat(approve(other).toString()).contains("too-many-rollouts").doesNotContain("Frozen ones");
+    }
+
+    @Test
     void a_frozen_canary_keeps_its_place() {
         RolloutId other = request(1);
         town.advance(town.rollout(Town.V2), Town.AP);

@@ -33,7 +33,9 @@ final class RolloutLimit {
                 ? "; wait for one of `althing rollout list --active`, or raise maxConcurrentRollouts"
                 : "";
         if (running >= most && context.follows(FeatureLevel.METRICS)
-                && !Freeze.active(context.state(), context.at().time()).isEmpty()) {
+                && !Freeze.active(context.state(), context.at().time()).isEmpty()
+                && (!context.follows(FeatureLevel.IDLE_STEPS)
+                        || approved(context.state()).anyMatch(rollout -> frozen(context, rollout)))) {
             remedy += (context.follows(FeatureLevel.SETBACKS)
                     ? ". Frozen ones count, except for " + MOST_FROZEN + " that have taken no step"
                     : ". Frozen ones count until their freeze ends")
