@@ -6,6 +6,7 @@ import io.althing.page.Words;
 import io.althing.registry.Actor;
 import io.althing.registry.Clock;
 import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
@@ -222,7 +223,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
                 preview.abort(rollout), preview.reject(rollout), approvable ? preview.refusedApproval(rollout) : "",
-                preview.nextRollout(rollout.model(), rollout.scope()),
+                preview.nextRollout(rollout.model(), state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                        .filter(RegionRollout::open).map(RegionRollout::region).toList()),
                 preview.resumption(rollout.id()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());

@@ -10,6 +10,7 @@ import io.althing.history.Happened;
 import io.althing.registry.Event;
 import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
+import io.althing.registry.DeclaredStage;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Origin;
@@ -103,6 +104,10 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                     .filter(stage -> entry.details().isPresent() && entry.stages().regions().isEmpty()
                             && entry.quarantine().isEmpty()
                             && !entry.inMlflowProduction());
+        }
+
+        public boolean archived() {
+            return entry.declaredStage() == DeclaredStage.ARCHIVED;
         }
 
         public String name() {

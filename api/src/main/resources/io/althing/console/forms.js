@@ -266,6 +266,8 @@ async function newVersion() {
       if (note.className === 'doubtful') throw new Error(`${note.textContent} ${AGAIN} to register it all the same`);
     }
     const version = field('version');
+    // in an address, these would name the list or the model
+    if (/^\.{0,2}$/.test(version)) throw new Error('A version name begins with a letter or digit');
     // a field called dataset would hide the form's own
     const [dataset, ...datasets] = items('data').map(digest => digest.toLowerCase().replace(/^sha256:/, ''));
     const told = {parent: field('parent'), code: field('code'), dataset, datasets, trainer: field('trainer'), run: field('run'),
@@ -446,7 +448,10 @@ function editPolicy() {
       draft.base = said.proposed;
       if (asked === text.value) sessionStorage.removeItem(key);
     }
-    if (said.proposed && said.proposed === draft.downloaded) draft.base = said.proposed;
+    if (said.proposed && said.proposed === draft.downloaded) {
+      draft.base = said.proposed;
+      if (sessionStorage.getItem(key)) keep();
+    }
     if ((said.proposed ?? '') !== draft.base) said.warnings.unshift(`${CHANGED}, and your text may lack its changes. "Discard my changes" shows that file.`);
     if (asked === text.value) showCheck(said, text);
     return said;
@@ -461,8 +466,12 @@ function editPolicy() {
     });
   }
 
-  text.addEventListener('input', () => {
+  function keep() {
     if (text.value === original && draft.base === digest) sessionStorage.removeItem(key); else sessionStorage.setItem(key, JSON.stringify({...draft, text: text.value}));
+  }
+
+  text.addEventListener('input', () => {
+    keep();
     fault.textContent = '';
     questioned = undefined;
     clearTimeout(timer);
@@ -480,6 +489,7 @@ function editPolicy() {
     fault.textContent = unseen ? `${news}, and your text may undo it. To download yours all the same, press the button once more` : '';
     if (unseen) return;
     draft.downloaded = typed;
+    keep();
     Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();
   });
   onSubmit(async () => {

@@ -11,6 +11,7 @@ import io.althing.registry.FreezeId;
 import io.althing.registry.FreezeRollouts;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
+import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
@@ -132,6 +133,20 @@ class ModelPageTest {
                 List.of(), "sale"));
         assertThat(page().trial(new VersionEntries(town.state()).of(town.stored(Town.V2))))
                 .contains("olga has frozen rollouts in eu-west (sale)");
+    }
+
+    @Test
+    void whoever_approves_is_told_of_no_freeze_in_a_region_that_has_left_the_rollout() {
+        Town strict = Town.serving(1);
+        strict.at(Instant.parse("2200-01-01T00:00:00Z"));
+        var rollout = new RolloutId(strict.ulid());
+        strict.does(Town.OPERATOR, new Command.RequestRollout(rollout, Town.DIGITS, Town.V2, List.of(), "better"));
+        strict.does(Town.OPERATOR, new FreezeRollouts(new FreezeId(strict.ulid()),
+                Instant.parse("2200-01-03T00:00:00Z"), List.of(Town.EU, Town.US), List.of(), "sale"));
+        strict.does(Town.OPERATOR, strict.rollback(Optional.of(Town.V2), Town.EU));
+
+        assertThat(RolloutPage.of(strict.state(), rollout, page().layout()).orElseThrow().onStart())
+                .contains("frozen rollouts in us-east (sale)");
     }
 
     @Test

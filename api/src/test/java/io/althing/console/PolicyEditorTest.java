@@ -60,6 +60,27 @@ class PolicyEditorTest {
             browser.await(FAULT + ".includes('may undo it') && !window.saved");
             browser.press("Download");
             browser.await("window.saved");
+            requireOwnFileIsKnownAfterAReload(browser);
         }
+    }
+
+    private static void requireOwnFileIsKnownAfterAReload(Chromium browser) throws Exception {
+        String proposed = """
+                window.fetch = async (path, request) => Response.json({faults: [], warnings: [], changes: [],
+                  typed: JSON.parse(request.body).text, proposed: '%s'});
+                HTMLAnchorElement.prototype.click = () => window.saved = true; window.saved = false; true""";
+        browser.value(proposed.formatted("theirs"));
+        browser.press("Download");
+        browser.await(FAULT + ".includes('may undo it')");
+        browser.press("Download");
+        browser.await("window.saved");
+        browser.value("location.reload(); true");
+        browser.await("window.saved === undefined && document.readyState === 'complete'");
+
+        browser.value(proposed.formatted("mine"));
+        browser.type("[name=text]", "mine, and more");
+        browser.press("Download");
+        browser.await("window.saved || " + FAULT);
+        assertThat(browser.value(FAULT).asText()).isEmpty();
     }
 }

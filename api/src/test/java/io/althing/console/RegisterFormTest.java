@@ -48,6 +48,9 @@ class RegisterFormTest {
                     + " document.querySelector('#schema-note').textContent = ''");
             browser.choose("[name=files]", export);
             browser.await("document.body.innerText.includes('Read from echo.onnx')");
+            browser.type("[name=version]", "..");
+            browser.press("Register");
+            browser.await("document.body.innerText.includes('begins with a letter or digit')");
             browser.type("[name=version]", "v1");
             browser.type("[name=metrics]", "accuracy = 0.9");
             browser.type("[name=features]", "clicks:12, views:3");

@@ -254,6 +254,15 @@ class VersionsPageTest {
     }
 
     @Test
+    void whoever_stages_an_archived_version_is_told_that_it_is_archived() {
+        region.propose(Town.OPERATOR,
+                new CatalogCommand.DeclareStage(Town.DIGITS, Town.V1, DeclaredStage.ARCHIVED, false));
+
+        assertThat(page("/console/models/digits/versions/v1")).contains("takes v1 out of the archive");
+        assertThat(page("/console/models/digits/versions/v2")).contains("Mark as staged").doesNotContain("archive");
+    }
+
+    @Test
     void a_refusal_is_said_before_anything_is_typed() {
         Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
         String model = "/console/models/digits";
