@@ -282,12 +282,15 @@ async function unseenQuarantine(button, body) {
   return now.quarantine && !shown.includes(`(${now.quarantine})`) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
 }
 
-// A version that was never rolled out can be deleted, and its name be given to other files.
-async function unseenReplacement({dataset: {version, created}}) {
+// A version that was never rolled out can be archived, or be deleted and its name be given to other files.
+async function unseenReplacement({dataset: {post, version, created}}) {
   if (!created) return undefined;
   const now = await read(version);
+  const shown = dialog.querySelector('#ask-what').textContent;
   const news = `By now ${now?.version} is the name of another version than this page showed.`;
-  return now?.createdAt && Date.parse(now.createdAt) !== Number(created) && !dialog.querySelector('#ask-what').textContent.includes(news) ? news : undefined;
+  if (now?.createdAt && Date.parse(now.createdAt) !== Number(created) && !shown.includes(news)) return news;
+  return post.endsWith('/stage') && now?.declaredStage === 'archived' && !shown.includes('out of the archive')
+    ? `By now ${now.version} is archived, so this also takes it out of the archive.` : undefined;
 }
 
 // A region that has stopped serving the model since the page was made has nothing to compare a canary with.
@@ -388,8 +391,10 @@ async function send() {
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
   // a node that is behind or silent may still forward a rollback, and the leader would choose a version that this page has never shown
-  const unsure = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version && (!silence.hidden || content.querySelector('#cut-off .band'));
-  const version = (sent.unsettled && sent.body && post.endsWith('/rollback') && JSON.parse(sent.body).version) || unsure && named(dialog.querySelector('#ask-what').textContent);
+  const emergency = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version;
+  const unsure = emergency && (!silence.hidden || content.querySelector('#cut-off .band'));
+  // once an unanswered try has named a version, the later ones do too, and it is always the one that the dialog shows
+  const version = (unsure || (emergency && sent.unsettled && JSON.parse(sent.body ?? '{}').version)) && named(dialog.querySelector('#ask-what').textContent);
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
@@ -410,7 +415,8 @@ async function send() {
     const what = dialog.querySelector('#ask-what');
     what.textContent = /\/(abort|rollback|promote|resume)$/.test(post) ? news : `${what.textContent} ${news}`.trim();
     offerVersions({what: what.textContent});
-    const doubt = sent.unsettled ? 'Your earlier try may have taken effect and caused this; then "Cancel" does not undo it, and the same request changes nothing more. ' : '';
+    const doubt = !sent.unsettled ? '' : version ? 'Your earlier try may have taken effect; then "Cancel" does not undo it. '
+      : 'Your earlier try may have taken effect and caused this; then "Cancel" does not undo it, and the same request changes nothing more. ';
     fault.textContent = `${doubt}Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
     lock(false);
     return;
@@ -423,9 +429,10 @@ async function send() {
   if (sent === request) fault.textContent = '';
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);
-  const done = answer?.ok && said;
-  const outcome = done && takenBack(post, said, JSON.parse(body), button);
-  if (outcome && request.unsettled === request.key) {
+  const before = request.unsettled && rolledBackBefore(post, said, JSON.parse(body));
+  const done = before || (answer?.ok && said);
+  const outcome = before || (done && takenBack(post, said, JSON.parse(body), button));
+  if (outcome && (before || request.unsettled === request.key)) {
     outcome.asked = outcome.asked.then(async doubts => doubts + await servedAfterRepeat(said.model ?? post.split('/')[3]));
   }
   // the dialog may belong to another button by now
@@ -521,6 +528,12 @@ function takenBack(post, said, wanted, button) {
     result: `${version} is ${done}.${followed(segments)}${ended}${chosen ? ' If another version does harm, close this and press "Roll back" beside it.' : ''}`,
     kept, remaining, stays: chosen || kept || segments || ended || moved, asked: mayStillServe(model, version, concerned, segments),
   };
+}
+
+// An unanswered try under another key, as with another reason, leaves the next one nothing to do.
+function rolledBackBefore(post, said, {version, regions}) {
+  if (said?.rule !== 'rolled-back-already' || !version || said.detail.includes('not quarantined')) return undefined;
+  return {result: `${version} is rolled back already.`, stays: true, asked: mayStillServe(post.split('/')[3], version, target => regions?.includes(target.region) ?? true)};
 }
 
 // A repeated request gets the answer of the first, whatever was rolled out since.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.http.Settings;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
+import io.althing.registry.DeclaredStage;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
@@ -179,6 +180,22 @@ class RollOutDialogTest {
             lookUpGets("Promise.resolve(Response.json({version: 'v9', createdAt: '2001-01-01T00:00:00Z'}))");
             browser.value(CONFIRM);
             browser.await("ask.innerText.includes('v9 is the name of another version')");
+        } finally {
+            region.propose(Town.OPERATOR, new CatalogCommand.DeleteVersion(Town.DIGITS, version, "tried"));
+        }
+    }
+
+    @Test
+    void a_version_that_is_archived_behind_the_dialog_is_not_staged_unasked() throws Exception {
+        var version = new VersionId("shelved");
+        Moves.register(region, version);
+        try {
+            browser.open(region.base().resolve("/console/models/digits/versions/" + version).toString());
+            browser.press("Mark as staged");
+            region.propose(Town.OPERATOR,
+                    new CatalogCommand.DeclareStage(Town.DIGITS, version, DeclaredStage.ARCHIVED, false));
+            browser.value(CONFIRM);
+            browser.await("ask.innerText.includes('By now shelved is archived')");
         } finally {
             region.propose(Town.OPERATOR, new CatalogCommand.DeleteVersion(Town.DIGITS, version, "tried"));
         }
