@@ -5,8 +5,10 @@ import io.althing.audit.entry.EntryFilter;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
 import io.althing.registry.ModelName;
+import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -81,6 +83,18 @@ record Renames(LogWalk log) {
         String name = model.name().value();
         return departure(name, Optional.empty()).filter(found -> !isOwn(found, model))
                 .map(found -> link(found, name, ""));
+    }
+
+    /** What became of the model's other version that had this one's name last. */
+    Optional<StoryLine.Link> namesake(Model model, VersionId version) {
+        var ref = new VersionRef(model.name(), version);
+        EntryFilter named = LogWalk.about(model.name()).with(EntryField.VERSION, version.value())
+                .between(Optional.of(model.createdAt().truncatedTo(ChronoUnit.MILLIS)), Optional.empty());
+        return latest(Stream.of(
+                last(Event.VersionRenamed.class, named, Optional.empty(), event -> event.version().equals(version)),
+                last(Event.VersionDeleted.class, named, Optional.empty(), event -> true)))
+                .filter(found -> !names(ref, 0).contains(new Former(ref, found.happened().time())))
+                .map(found -> link(found, model.name().value(), version.value()));
     }
 
     /** Whether the model itself left its name then, and came back to it. */

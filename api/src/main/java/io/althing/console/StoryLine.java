@@ -8,6 +8,7 @@ import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Segment;
 import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
 import java.util.List;
@@ -56,7 +57,8 @@ public record StoryLine(Happened entry, List<Link> links) {
         boolean ofNode = entry.events(Event.OfNode.class).findAny().isPresent();
         return new StoryLine(words(entry, models, subjects).about(ofNode ? Set.of() : models),
                 Stream.of(models.stream().limit(MOST).map(model -> new Link(model, "/console/models/" + model)),
-                        versions, rollouts, votes(entry, subjects), policies(entry)).flatMap(each -> each).toList());
+                        versions, segments(entry), rollouts, votes(entry, subjects), policies(entry))
+                        .flatMap(each -> each).toList());
     }
 
     /** A rollout's sentences name its version if the entry speaks of another one, too. */
@@ -109,6 +111,11 @@ public record StoryLine(Happened entry, List<Link> links) {
     private static Stream<Link> votes(LogEntry entry, RolloutSubjects subjects) {
         return votes(entry).limit(MOST).flatMap(vote -> subjects.rolloutOf(vote.value()).stream()
                 .map(rollout -> new Link("rollback vote", "/console/rollouts/" + rollout + "#vote-" + vote)));
+    }
+
+    private static Stream<Link> segments(LogEntry entry) {
+        return entry.events(Event.SegmentCreated.class).map(event -> Segment.modelOf(event.model(), event.name()))
+                .map(model -> new Link(model.value(), "/console/models/" + model));
     }
 
     private static Stream<Link> policies(LogEntry entry) {

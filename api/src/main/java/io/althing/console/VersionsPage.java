@@ -66,11 +66,12 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
      * @param madeFrom the first few of each kind
      * @param registered its entry in the audit log; empty if that cannot be read
      * @param renamedFrom its name before each rename, the latest first
+     * @param namesake what became of the version that had the name before, since old links lead here
      * @param rollouts the newest first
      */
     public record Column(VersionEntry entry, List<Relative> madeOf, List<Relative> madeFrom,
             Optional<Happened> registered,
-            List<VersionRef> renamedFrom, List<Rollout> rollouts) {
+            List<VersionRef> renamedFrom, Optional<StoryLine.Link> namesake, List<Rollout> rollouts) {
         public Column {
             madeOf = List.copyOf(madeOf);
             madeFrom = List.copyOf(madeFrom);
@@ -159,7 +160,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 .map(version -> new Column(new VersionEntries(state).of(version),
                         Relative.madeOf(state, version, time -> true),
                         Relative.madeFrom(state, version, List.of(), true, time -> true), Optional.empty(), List.of(),
-                        List.of()))
+                        Optional.empty(), List.of()))
                 .toList();
         Recall recall = Recall.of(state, model, layout);
         for (Column column : columns) {
@@ -200,11 +201,12 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                 .map(name -> renames.named(new VersionRef(model(), name))).orElse(time -> true);
         List<VersionRef> formerly = renames.former(ref,
                 registered.map(found -> found.happened().auditIndex()).orElse(0L));
+        Optional<StoryLine.Link> namesake = renames.namesake(parent.model(), version.version());
         return store
                 .read(new Consistency.Local(),
                         state -> new Column(column.entry(), Relative.madeOf(state, version, parentNamed),
                                 Relative.madeFrom(state, version, newest, more, named),
-                                registered.map(LogWalk.Found::happened), formerly,
+                                registered.map(LogWalk.Found::happened), formerly, namesake,
                                 ids.stream().flatMap(id -> state.get(Table.ROLLOUTS, id.value()).stream())
                                         .filter(rollout -> RolloutList.belongs(rollout, parent.model())).toList()))
                 .join().value();

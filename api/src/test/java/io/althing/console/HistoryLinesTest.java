@@ -16,6 +16,7 @@ import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.registry.VersionRef;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,17 @@ class HistoryLinesTest {
 
         assertThat(Words.ofEntry(List.of(left, other), event -> Optional.of(new VersionRef(Town.DIGITS, Town.V2))))
                 .contains("digits v2: eu-west leaves the rollout");
+    }
+
+    @Test
+    void the_line_of_a_new_segment_links_to_its_model() {
+        Sha256 none = Sha256.of("");
+        var entry = new LogEntry(0, new AuditEntryCodec.Entry(new Applied(0, Town.NOON, Town.NOON), "", Town.OPERATOR,
+                "", List.of(new Event.SegmentCreated(Town.DIGITS, "pro", "plan", List.of("pro"))), List.of(), none,
+                none));
+
+        assertThat(StoryLine.of(entry, Map.of(), id -> Optional.empty()).links())
+                .contains(new StoryLine.Link("digits.pro", "/console/models/digits.pro"));
     }
 
     @Test

@@ -181,6 +181,22 @@ class VersionsPageTest {
     }
 
     @Test
+    void a_version_that_takes_a_former_name_links_to_the_one_that_had_it() {
+        String first = "/console/models/digits/versions/v1";
+        region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V1, Town.V3));
+        region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V3, Town.V1));
+        assertThat(page(first)).as("it came back itself").doesNotContain("Another version");
+
+        region.propose(Town.OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V1, Town.V3));
+        register(Town.OPERATOR, Town.V1, Map.of());
+        assertThat(page(first)).contains("Another version had the name v1", "digits v1 was renamed to v3");
+
+        region.propose(Town.OPERATOR, new CatalogCommand.DeleteVersion(Town.DIGITS, Town.V1, "tried"));
+        register(Town.OPERATOR, Town.V1, Map.of());
+        assertThat(page(first)).contains("digits v1 was deleted by olga");
+    }
+
+    @Test
     void a_version_without_files_or_signature_says_so_and_offers_no_rollout() {
         CatalogCommand.AddVersion bare = CatalogStoryTest.elsewhere(Town.DIGITS);
         region.propose(Town.ADMIN, bare);
