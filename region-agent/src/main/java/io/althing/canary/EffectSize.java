@@ -40,12 +40,31 @@ final class EffectSize {
             return Optional.empty();
         }
         double estimate = differenceSum / weightSum;
-        double better = halfWidth(variance(totals, scale), planned);
-        double worse = scale instanceof Scale.Binary ? towardsHarm(totals, scale, planned, bad) : better;
         boolean up = bad == HarmDirection.INCREASE;
+        double better = halfWidth(variance(totals, scale), planned);
+        double worse = better;
+        if (scale instanceof Scale.Binary) {
+            double loss = up ? estimate : -estimate;
+            better = Math.min(better, loss + largestGain(totals, scale, loss, bad));
+            worse = towardsHarm(totals, scale, planned, bad);
+        }
         double unit = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
         return Optional.of(Effect.between(estimate * unit, estimate * unit - (up ? better : worse) * unit,
                 estimate * unit + (up ? worse : better) * unit));
+    }
+
+    /** No canary gains more than the stable version fails. This is above 0, so it never makes a loss look certain. */
+    private double largestGain(Cells totals, Scale scale, double loss, HarmDirection bad) {
+        double mean = mean(totals.of(Arm.STABLE), scale);
+        // the estimate weighs the checks otherwise than the totals do
+        double failing = Math.max(-loss, bad == HarmDirection.INCREASE ? mean : 1 - mean);
+        double width = 1;
+        for (int round = 0; round < ROUNDS; round++) {
+            double rate = Math.min(0.5, failing + width);
+            double there = rate * (1 - rate);
+            width = halfWidth(there * stableSpread / (weightSum * weightSum), StrictMath.sqrt(there) / 10);
+        }
+        return failing + width;
     }
 
     /** Before its first failures a rate has next to no variance. As in Wilson's interval, the worse end has that of the canary's rate at this end. */

@@ -36,6 +36,9 @@ final class QuantileEffect {
     }
 
     private double low(QuantileNull.Above above) {
+        if (bets.more(above.n(), above.n()) < BOUND) {
+            return scale.value(0);
+        }
         int cell = above.first();
         while (cell < above.last() && bets.more(above.count(scale.value(cell + 1)), above.n()) >= BOUND) {
             cell++;

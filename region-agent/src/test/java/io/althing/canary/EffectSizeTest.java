@@ -36,6 +36,36 @@ class EffectSizeTest {
         });
     }
 
+    @ParameterizedTest
+    @EnumSource(HarmDirection.class)
+    void the_range_of_a_canary_that_never_fails_misses_its_gain_in_less_than_5_of_100_rollouts(HarmDirection bad) {
+        assertThat(IntStream.range(0, 400).filter(run -> misses(0, 0.01, bad)).count()).isLessThan(20);
+    }
+
+    @Test
+    void no_range_allows_a_gain_far_beyond_what_the_stable_version_fails() {
+        var check = new Cells(2);
+        check.add(Arm.CANARY, 0, 90);
+        check.add(Arm.CANARY, 1, 10);
+        check.add(Arm.STABLE, 0, 2_004);
+        check.add(Arm.STABLE, 1, 4);
+        var size = new EffectSize();
+        size.close(check, RATE);
+
+        assertThat(size.effect(check, RATE, 0.001, HarmDirection.INCREASE).orElseThrow().lowValue())
+                .isBetween(-0.01, -0.002);
+    }
+
+    @Test
+    void one_slow_user_beside_many_of_the_stable_version_shows_no_slower_median() {
+        var scale = new Scale.Logarithmic();
+        var check = new Cells(scale.cells());
+        check.add(Arm.CANARY, scale.cell(600), 1);
+        check.add(Arm.STABLE, scale.cell(100), 150);
+
+        assertThat(new QuantileEffect(0.5, scale).effect(check).orElseThrow().lowValue()).isLessThan(1);
+    }
+
     @Test
     void a_canary_without_a_failure_among_thousands_has_a_narrow_range() {
         var check = new Cells(2);
