@@ -4,9 +4,12 @@ import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +69,22 @@ class GoingOnTest extends UsersStory {
         world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
         world.resumeWithoutEvidence(id);
         world.passes(24_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
+        assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_step_that_got_its_users_in_a_freeze_after_a_resume_asks_nobody_again() {
+        policy(TWO, BRISK, "{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 0.01}}");
+        users.perTick = 1;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId("01JAAAAAAAAAAAAAAAAAAAAA01"),
+                world.time().wall().plusSeconds(30), List.of(), List.of(), "weekend"));
+        world.resume(id);
+        users.perTick = 40;
+        world.passes(33_000);
+
         assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
         assertThat(world.weight(AP)).isEqualTo(5_000);
     }

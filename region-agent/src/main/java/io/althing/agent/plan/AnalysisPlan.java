@@ -119,8 +119,16 @@ final class AnalysisPlan {
 
     /** Whether the analysis had its result. Where no metric has to be proven, a passed step is one, even if a signal took the pass back. */
     private static boolean decided(RegionView.Part part) {
-        return part.part().promotable() || (part.part().lastCheck() > 0
-                && Gating.metrics(part.policy()).stream().allMatch(rule -> rule.promoteWithin().isEmpty()));
+        return part.part().promotable() || (part.part().lastCheck() > 0 && needsNoProof(part));
+    }
+
+    private static boolean needsNoProof(RegionView.Part part) {
+        return Gating.metrics(part.policy()).stream().allMatch(rule -> rule.promoteWithin().isEmpty());
+    }
+
+    /** Whether the step lacks nothing for a result but the end of its pause, a freeze or a closed window. */
+    private static boolean ripe(RegionView.Part part, AnalysisState state) {
+        return needsNoProof(part) && state.early() == AnalysisState.AnalysisResult.CONTINUE && convinces(part, state);
     }
 
     /** Time is up, and the registry knows by the policy what follows. An analysis that may go on for ever does not do so without data. */
@@ -136,7 +144,8 @@ final class AnalysisPlan {
         boolean noData = silent && onNoData != RegionPolicy.OnNoData.WAIT && !letGo(part)
                 && (!state.counted() || overdue(part, state));
         boolean over = switch (state.result()) {
-            case INCONCLUSIVE -> !decided(part) || (!letGo(part) && !convinces(part, state) && stuck(part, state));
+            case INCONCLUSIVE -> !(decided(part) || ripe(part, state))
+                    || (!letGo(part) && !convinces(part, state) && stuck(part, state));
             case NO_DATA, CONTINUE -> silent && overdue(part, state) && stuck(part, state);
             case PARTIAL -> stuck(part, state)
                     && (stops(part.policy()) || (noData && onNoData == RegionPolicy.OnNoData.ROLLBACK));
