@@ -56,7 +56,7 @@ class Client:
     ) -> None:
         """Creates a model. With `if_missing`, one that exists stays as it is."""
         try:
-            self._api.post("/v1/models", _given(model=model, owner=owner or None, description=description), key)
+            self._api.post("/v1/models", _given(model=_name(model), owner=owner or None, description=description), key)
         except AlreadyExists:
             if not if_missing:
                 raise
@@ -178,7 +178,7 @@ class Client:
         self, model: str, version: Version | str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
     ) -> Rollout:
         """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
-        body = _given(model=model, version=_version(model, version), regions=_regions(regions), reason=reason)
+        body = _given(model=_name(model), version=_version(model, version), regions=_regions(regions), reason=reason)
         started = self._api.post("/v1/rollouts", body, key)
         with contextlib.suppress(AlthingError):
             for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
@@ -283,7 +283,7 @@ class Client:
         or a pandas or Polars DataFrame, with requestId or unit, and label or values. `to` is a region, or the address
         of an agent's operations port. Without a `token`: ALTHING_OPERATIONS_TOKEN, or `operations` in tokens.json.
         """
-        return _labels.send(self._cluster, model, labels, to, token)
+        return _labels.send(self._cluster, _name(model), labels, to, token)
 
 
 def _warn_of_change(words: str, stacklevel: int) -> None:

@@ -264,7 +264,7 @@ class ClientTest(unittest.TestCase):
 
     def test_a_name_may_come_from_an_enum(self):
         names = Enum("Names", {"MODEL": self.model, "VERSION": "e1"}, type=str)
-        self.client.create_model(names.MODEL)
+        self.client.create_model(Enum("Plain", {"MODEL": self.model}).MODEL)
         version = self.client.register(names.MODEL, names.VERSION, CLASSIFIER, examples=EXAMPLES, lineage={"trainer": names.VERSION}, wait=False)
         self.assertEqual(("e1", "e1"), (version.version, version.lineage["trainer"]))
 
