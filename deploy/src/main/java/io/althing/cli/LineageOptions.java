@@ -10,10 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** What a registration says of where a version comes from. Options add to the file. */
 final class LineageOptions {
+    private static final Pattern SEVERAL = Pattern.compile("[^(\\[{,]*, ?[\\w.-]+=.*");
+
     @Option(names = "--lineage", paramLabel = "FILE", description = "JSON: where the version comes from")
     private Optional<Path> file = Optional.empty();
 
@@ -28,6 +32,12 @@ final class LineageOptions {
 
     @Option(names = "--base", paramLabel = "VERSION", description = "makes it a micro-version, whose rollback returns to this full version")
     private Optional<VersionId> base = Optional.empty();
+
+    Stream<String> warnings() {
+        return parameters.entrySet().stream().filter(parameter -> SEVERAL.matcher(parameter.getValue()).matches())
+                .map(parameter -> "warning: the parameter " + parameter.getKey() + " is '" + parameter.getValue()
+                        + "'; for several parameters, repeat --parameter");
+    }
 
     /** A field of the wrong kind stays as it is, for the node to refuse. */
     JsonNode json() {

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -105,7 +106,7 @@ final class RolloutCommands {
         cluster.print(rollout, Views::rolloutHead);
         warnOfFreeze(cluster, operator, rollout);
         return RolloutResult.failed(operator, rollout)
-                ? RolloutResult.failure(cluster, Views.text(rollout, "id"))
+                ? RolloutResult.failure(cluster, rollout)
                 : ExitCode.OK;
     }
 
@@ -187,21 +188,29 @@ final class RolloutCommands {
             json.path("parts").valueStream()
                     .filter(part -> List.of("canary", "monitoring").contains(Views.text(part, "phase")))
                     .map(part -> Views.text(part, "region"))
-                    .forEach(region -> analysis(client, region, rollout)
-                            .ifPresent(reason -> out.println(region + "'s analysis: " + reason)));
+                    .forEach(region -> analyses(client, region, rollout).forEach(out::println));
         });
     }
 
-    /** What the region's agent says of its analysis; empty if it cannot be asked. */
-    private static Optional<String> analysis(ApiClient client, String region, RolloutId rollout) {
+    /** What each of the region's agents says of its analysis, the leader first; nothing if they cannot be asked. */
+    private static List<String> analyses(ApiClient client, String region, RolloutId rollout) {
         try {
-            return client.only(region).need(ApiRequest.get("/v1/agents").briefly()).json().path("items")
-                    .findParents("rollout").stream()
-                    .filter(analysis -> Views.text(analysis, "rollout").equals(rollout.value()))
-                    .map(analysis -> Views.text(analysis, "reason")).filter(reason -> !reason.isEmpty()).findFirst();
+            JsonNode agents = client.only(region).need(ApiRequest.get("/v1/agents").briefly()).json().path("items");
+            return agents.valueStream()
+                    .sorted(Comparator.comparing(agent -> !Views.text(agent, "role").equals("leader")))
+                    .flatMap(agent -> agent.path("analyses").valueStream()
+                            .filter(analysis -> Views.text(analysis, "rollout").equals(rollout.value()))
+                            .map(analysis -> Views.text(analysis, "reason")).filter(reason -> !reason.isEmpty())
+                            .map(reason -> region + "'s analysis" + (agents.size() > 1 ? by(agent) : "") + ": "
+                                    + reason))
+                    .toList();
         } catch (UserError e) {
-            return Optional.empty();
+            return List.of();
         }
+    }
+
+    private static String by(JsonNode agent) {
+        return " by " + Views.text(agent, "name") + " (" + Views.text(agent, "role") + ")";
     }
 
     @Command(description = "List rollouts, the newest first.")

@@ -76,10 +76,13 @@ final class RolloutResult {
                 : Optional.empty();
     }
 
-    /** People have read the reason by now, and programs expect an error with each such code. */
-    static int failure(ClusterOptions cluster, String rollout) {
-        if (cluster.json()) {
-            throw new UserError(ExitCode.REFUSED, "the rollout has failed: althing rollout postmortem " + rollout);
+    /** People have read the reason by now, unless the other regions monitor. Programs expect an error with each such code. */
+    static int failure(ClusterOptions cluster, JsonNode rollout) {
+        boolean monitoring = Views.text(rollout, "state").equals("monitoring");
+        if (cluster.json() || monitoring) {
+            throw new UserError(ExitCode.REFUSED, "the rollout has failed"
+                    + (monitoring ? " in some regions, while the others keep the version" : "")
+                    + ": althing rollout postmortem " + Views.text(rollout, "id"));
         }
         return ExitCode.REFUSED;
     }

@@ -119,7 +119,7 @@ final class RolloutWatch {
                     }
                     return ended.get() == ExitCode.OK
                             ? stillServed(client, now.json())
-                            : RolloutResult.failure(cluster, rollout);
+                            : RolloutResult.failure(cluster, now.json().path("rollout"));
                 }
                 requireReader();
                 unconfirmed.stream()

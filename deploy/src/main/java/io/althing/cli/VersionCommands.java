@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.catalog.Condition;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
@@ -40,6 +41,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -101,6 +103,14 @@ final class VersionCommands {
             return files;
         }
 
+        private Stream<String> warnings() {
+            return Stream.concat(metrics.entrySet().stream()
+                    .filter(metric -> Condition.number(metric.getValue()).isEmpty())
+                    .map(metric -> "warning: the metric " + metric.getKey() + " is '" + metric.getValue()
+                            + "', which searches cannot compare; give one finite number with each --metric"),
+                    lineage.warnings());
+        }
+
         private boolean tried() {
             return !untried && format.equalsIgnoreCase(ONNX);
         }
@@ -152,6 +162,7 @@ final class VersionCommands {
         if (!about.tried()) {
             files.values().forEach(part -> RegisteredModel.warnOfPointer(part.file(), cluster::progress));
         }
+        about.warnings().forEach(cluster::progress);
         RegisteredModel.Schemas schemas = about.schemas(model, version, file);
         if (about.tried() && about.examples.isEmpty()) {
             cluster.progress("warning: without --examples nothing checks that " + file + " answers as the library that"

@@ -107,6 +107,14 @@ class AlthingTest extends AlthingSetUp {
         assertThat(run("rollout", "show", ID)).as(err.toString()).isEqualTo(ExitCode.OK);
         assertThat(out.toString().lines()).last()
                 .isEqualTo("us-east's analysis: requests were counted, but no latencies");
+
+        us.answer("GET /v1/agents", 200, """
+                {"items": [{"name": "backup", "role": "standby", "analyses": [{"rollout": "%1$s", "reason": "idle"}]},
+                  {"name": "main", "role": "leader", "analyses": [{"rollout": "%1$s", "reason": "overloaded"}]}]}"""
+                .formatted(ID));
+        run("rollout", "show", ID);
+        assertThat(out.toString().lines()).endsWith("us-east's analysis by main (leader): overloaded",
+                "us-east's analysis by backup (standby): idle");
     }
 
     @Test

@@ -360,6 +360,7 @@ class RolloutFilesTest {
         exists("monitoring", usEast);
 
         assertThat(start("-f", write("digits", "v2", PLAIN).toString())).isEqualTo(exit);
+        assertThat(told.toString().contains("has failed in some regions")).isEqualTo(exit == 1);
     }
 
     @Test
