@@ -129,8 +129,11 @@ public record Figures(String region, String verdict, String reason, List<String>
                                 + judged("%." + digits + "f", percent * Math.clamp(high, -1, 1))
                         : judged("%." + Math.max(2, digits) + "f points", percent * Math.clamp(estimate, -1, 1));
             }
-            case "quantile" -> low > HUGE
-                    ? (range ? "1000 or more" : "over × 1000")
+            case "quantile" -> estimate > HUGE
+                    ? (range
+                            ? String.format(Locale.ROOT, low > HUGE ? "%.0f or more" : "%.2f or more",
+                                    Math.min(HUGE, low))
+                            : "over × 1000")
                     : range
                             ? String.format(Locale.ROOT, "%.2f ", low)
                                     + (high > UNBOUNDED * Math.max(1, estimate)

@@ -17,6 +17,9 @@ final class MetricWords {
     /** An upper bound of so many times the estimate usually comes from a histogram's last bucket. */
     private static final double UNBOUNDED = 20;
 
+    /** A larger ratio usually comes from a quantile of 0 on the stable version. */
+    private static final double HUGE = 1000;
+
     private MetricWords() {}
 
     /** What each metric shows and how sure that is, then what else was seen; as many as fit after the caveat. */
@@ -31,6 +34,10 @@ final class MetricWords {
 
     /** For example {@code accuracy +0.41 points (-0.20 to +1.02)} or {@code latency_p95 x1.03 (0.98 to 1.09)}. */
     static String difference(MetricRule rule, Effect effect) {
+        if (rule.kind() == MetricRule.Kind.QUANTILE && effect.estimateValue() > HUGE) {
+            return String.format(Locale.ROOT, "%s over x%.0f (%.2f or more)", rule.name(), HUGE,
+                    Math.min(HUGE, effect.lowValue()));
+        }
         if (rule.kind() == MetricRule.Kind.QUANTILE) {
             return String.format(Locale.ROOT, "%s x%.2f (%.2f %s)", rule.name(), effect.estimateValue(),
                     effect.lowValue(),

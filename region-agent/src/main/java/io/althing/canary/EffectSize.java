@@ -41,30 +41,32 @@ final class EffectSize {
         }
         double estimate = differenceSum / weightSum;
         boolean up = bad == HarmDirection.INCREASE;
-        double better = halfWidth(variance(totals, scale), planned);
+        // before a small arm's first rare event, only the other arm tells how far equal versions may differ
+        double equal = Past.of(totals, scale).variance() * (canarySpread + stableSpread) / (weightSum * weightSum);
+        double better = halfWidth(Math.max(variance(totals, scale), equal), planned);
         double worse = better;
         if (scale instanceof Scale.Binary) {
             double loss = up ? estimate : -estimate;
-            better = Math.min(better, loss + largestGain(totals, scale, loss, bad));
-            worse = towardsHarm(totals, scale, planned, bad);
+            double mean = mean(totals.of(Arm.STABLE), scale);
+            double failing = up ? mean : 1 - mean;
+            // no canary gains more than the stable version fails, or loses more than it succeeds
+            better = Math.min(better, atMost(Math.max(failing, -loss)) + loss);
+            worse = Math.min(towardsHarm(totals, scale, planned, bad), atMost(Math.max(1 - failing, loss)) - loss);
         }
         double unit = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
         return Optional.of(Effect.between(estimate * unit, estimate * unit - (up ? better : worse) * unit,
                 estimate * unit + (up ? worse : better) * unit));
     }
 
-    /** No canary gains more than the stable version fails. This is above 0, so it never makes a loss look certain. */
-    private double largestGain(Cells totals, Scale scale, double loss, HarmDirection bad) {
-        double mean = mean(totals.of(Arm.STABLE), scale);
-        // the estimate weighs the checks otherwise than the totals do
-        double failing = Math.max(-loss, bad == HarmDirection.INCREASE ? mean : 1 - mean);
+    /** The upper end for a share of the stable version's users. It is above 0, so it never makes a difference look certain. */
+    private double atMost(double share) {
         double width = 1;
         for (int round = 0; round < ROUNDS; round++) {
-            double rate = Math.min(0.5, failing + width);
+            double rate = Math.min(0.5, share + width);
             double there = rate * (1 - rate);
             width = halfWidth(there * stableSpread / (weightSum * weightSum), StrictMath.sqrt(there) / 10);
         }
-        return failing + width;
+        return share + width;
     }
 
     /** Before its first failures a rate has next to no variance. As in Wilson's interval, the worse end has that of the canary's rate at this end. */

@@ -44,13 +44,15 @@ class MetricWordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MEAN, -90, spent +1.00 (-10.00 to +10.00)", "QUANTILE, 0, spent x1.00 (0.00 or more)"})
-    void a_range_has_no_meaningless_end(MetricRule.Kind kind, long low, String words) {
+    @CsvSource({"MEAN, 1, -90, spent +1.00 (-10.00 to +10.00)", "QUANTILE, 1, 0, spent x1.00 (0.00 or more)",
+            "QUANTILE, 180224, 0, spent over x1000 (0.00 or more)"})
+    void a_range_has_no_meaningless_end(MetricRule.Kind kind, long estimate, long low, String words) {
         var rule = new MetricRule("spent", kind, Optional.empty(), MetricRule.Bad.INCREASE, Optional.empty(),
                 Optional.empty(), Optional.empty(), BigDecimal.ONE, Optional.empty(), MetricRule.Mode.MINOR,
                 Optional.of(BigDecimal.TEN));
         long one = 1_000_000_000;
 
-        assertThat(MetricWords.difference(rule, new Effect(one, low * one, 90 * one))).isEqualTo(words);
+        assertThat(MetricWords.difference(rule, new Effect(estimate * one, low * one, 90 * estimate * one)))
+                .isEqualTo(words);
     }
 }

@@ -42,6 +42,25 @@ class EffectSizeTest {
         assertThat(IntStream.range(0, 400).filter(run -> misses(0, 0.01, bad)).count()).isLessThan(20);
     }
 
+    @ParameterizedTest
+    @EnumSource(HarmDirection.class)
+    void the_range_of_an_equal_canary_with_rare_successes_misses_in_less_than_5_of_100_rollouts(HarmDirection bad) {
+        assertThat(IntStream.range(0, 400).filter(run -> misses(0.98, 0.98, bad)).count()).isLessThan(20);
+    }
+
+    @Test
+    void no_range_allows_a_loss_far_beyond_what_the_stable_version_sells() {
+        var check = new Cells(2);
+        check.add(Arm.CANARY, 0, 12);
+        check.add(Arm.STABLE, 0, 1_960);
+        check.add(Arm.STABLE, 1, 40);
+        var size = new EffectSize();
+        size.close(check, RATE);
+
+        assertThat(size.effect(check, RATE, 0.01, HarmDirection.DECREASE).orElseThrow().lowValue())
+                .isBetween(-0.04, -0.02);
+    }
+
     @Test
     void no_range_allows_a_gain_far_beyond_what_the_stable_version_fails() {
         var check = new Cells(2);
