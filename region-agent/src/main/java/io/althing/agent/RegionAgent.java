@@ -300,7 +300,8 @@ public final class RegionAgent implements AutoCloseable {
         var link = new AgentStatus.Link(up, now.since(local.contact().freshAt()).toMillis(),
                 up ? Optional.empty() : session.trouble());
         List<AgentStatus.Analysis> shown = analyses.all().values().stream()
-                .map(analysis -> new AgentStatus.Analysis(analysis.state(),
+                .map(analysis -> new AgentStatus.Analysis(
+                        session.view().map(analysis.state()::shown).orElseGet(analysis::state),
                         local.wentBack(analysis.subject().rollout()),
                         analysis.path(), analysis.metrics(), analyses.warnings(analysis).shown(),
                         parts.observations().shares(analysis.subject().model(), analysis.subject().rollout())))

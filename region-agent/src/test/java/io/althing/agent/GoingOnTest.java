@@ -4,6 +4,7 @@ import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.plan.AnalysisState;
 import io.althing.registry.FreezeId;
 import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Rollout;
@@ -87,6 +88,45 @@ class GoingOnTest extends UsersStory {
 
         assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
         assertThat(world.weight(AP)).isEqualTo(5_000);
+    }
+
+    @Test
+    void a_signal_that_began_after_the_question_is_not_waived_with_it() {
+        policy(QUARTER, BRISK, "{name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 0.1}},"
+                + "{name: accuracy, kind: rate, bad: decrease, rollbackBeyond: {absolute: 0.1}, labelWindow: 3s}",
+                "signals: {risk: pause}");
+        users.perTick = 1;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
+        users.perTick = 40;
+        users.failing = 0.07;
+        world.station(AP).accuracy.put(V2, 0.88);
+        world.until("the reason names the signal", () -> world.rollout(id).why().contains("risk"));
+
+        world.resumeWithoutEvidence(id);
+        world.passes(2_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+        assertThat(world.rollout(id).why()).startsWith("ap-south: risk");
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+
+        world.resume(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void an_analysis_is_shown_as_inconclusive_only_while_its_time_is_up() {
+        policy(TWO, TOO_MANY, ERRORS);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
+        assertThat(shown()).startsWith("INCONCLUSIVE undecided after");
+        world.resume(id);
+        world.passes(2_000);
+        assertThat(shown()).startsWith("CONTINUE").doesNotContain("undecided");
+    }
+
+    private String shown() {
+        AnalysisState state = world.station(AP).status().analyses().getFirst().state();
+        return state.result() + " " + state.words();
     }
 
     @Test

@@ -89,8 +89,7 @@ final class Findings {
     /** A setback outdates the step's pass, and a question that a person may yet answer with a waiver. */
     private static Outcome setback(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
             String what) {
-        boolean asked = place.part().phase() == RegionRollout.Phase.CANARY
-                && Questions.current(context.state(), place, context.at().time()).isPresent();
+        boolean asked = waivable(context, place);
         if (asked && place.rollout().state() == Rollout.State.PAUSED && Questions.asks(context.state(), place.part())) {
             return postpone(context, command, what);
         }
@@ -170,10 +169,16 @@ final class Findings {
         };
     }
 
-    /** Whether the region would take its next step as soon as the rollout goes on, before it could ask. */
+    /** Whether the region could take its next step as soon as the rollout goes on, before it could ask. */
     private static boolean postponed(DecisionContext context, RolloutSteps.Place place) {
         return context.follows(FeatureLevel.SIGNALS) && place.rollout().state() == Rollout.State.PAUSED
-                && place.part().stepPassed();
+                && (place.part().stepPassed()
+                        || (context.follows(FeatureLevel.IDLE_STEPS) && waivable(context, place)));
+    }
+
+    private static boolean waivable(DecisionContext context, RolloutSteps.Place place) {
+        return place.part().phase() == RegionRollout.Phase.CANARY
+                && Questions.current(context.state(), place, context.at().time()).isPresent();
     }
 
     /** The region asks again only about a signal that lasts, so the reason of the pause names it now. */

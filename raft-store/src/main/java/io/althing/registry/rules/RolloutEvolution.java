@@ -174,7 +174,8 @@ final class RolloutEvolution {
     static void found(Draft draft, Event.FindingReported e, Applied at) {
         if (e.effect() == Event.FindingEffect.ASKED) {
             Questions.asked(draft, e);
-        } else if (e.finding() == Finding.SETBACK) {
+        } else if (e.finding() == Finding.SETBACK || (e.effect() == Event.FindingEffect.POSTPONED
+                && FeatureLevel.agreed(draft) >= FeatureLevel.IDLE_STEPS)) {
             Questions.outdated(draft, e);
         } else if (e.effect() != Event.FindingEffect.POSTPONED) {
             part(draft, e.rollout(), e.region(), p -> p.found(e.finding(), at.index()));

@@ -131,6 +131,12 @@ final class AnalysisPlan {
         return needsNoProof(part) && state.early() == AnalysisState.AnalysisResult.CONTINUE && convinces(part, state);
     }
 
+    /** Whether {@code maxDuration} does not end the analysis now: it had its result, or a person has given it more time. */
+    static boolean hasTime(RegionView.Part part, AnalysisState state) {
+        return part.extendedUntil().isPresent()
+                || (part.waivable().isEmpty() && !letGo(part) && (decided(part) || ripe(part, state)));
+    }
+
     /** Time is up, and the registry knows by the policy what follows. An analysis that may go on for ever does not do so without data. */
     private static Optional<List<AgentAction>> undecided(AgentPlan.Situation now, RegionView.Part part,
             AnalysisState state) {
@@ -158,7 +164,7 @@ final class AnalysisPlan {
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
         boolean waits = (!noData && ((silent && !lacks) || state.idle()))
                 || state.health() == AnalysisState.Health.SUSPECTED
-                || (promotes(part.policy()) && FindingPlan.untold(part, state));
+                || ((promotes(part.policy()) || asks(part.policy())) && FindingPlan.untold(part, state));
         return !over || !speaks || waits
                 ? Optional.empty()
                 : Optional.of(FindingPlan.tell(now, part, noData ? Finding.NO_DATA : Finding.INCONCLUSIVE,
@@ -184,6 +190,10 @@ final class AnalysisPlan {
 
     private static boolean promotes(RegionPolicy policy) {
         return policy.analysis().onInconclusive() == RegionPolicy.OnInconclusive.PROMOTE;
+    }
+
+    private static boolean asks(RegionPolicy policy) {
+        return policy.analysis().onInconclusive() == RegionPolicy.OnInconclusive.PAUSE;
     }
 
     private static boolean stops(RegionPolicy policy) {

@@ -3,8 +3,10 @@ package io.althing.agent.plan;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RolloutId;
+import io.althing.registry.rules.RegionView;
 import java.time.Duration;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * What a region's analysis of a canary knows at a moment.
@@ -34,6 +36,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
         AnalysisResult early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
         Visitors visitors, boolean bypassed, Health health, Waiting waiting) {
+    private static final Pattern TIME_IS_UP = Pattern.compile("undecided after [0-9]+ [a-z]+; ");
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
@@ -67,9 +70,21 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
                 : whole.substring(0, Math.max(words.length(), whole.lastIndexOf("; ", LONGEST_BASIS)));
     }
 
+    /** For people: the analysis knows only its own clock, and the registry whether that counts. */
+    public AnalysisState shown(RegionView view) {
+        return view.rollouts().stream()
+                .anyMatch(part -> part.rollout().id().equals(rollout) && AnalysisPlan.hasTime(part, this))
+                        ? extended(TIME_IS_UP.matcher(words).replaceFirst(""))
+                        : this;
+    }
+
     /** A copy with more time. */
     AnalysisState extended() {
-        return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, words, stepCanary,
+        return extended(words);
+    }
+
+    private AnalysisState extended(String reason) {
+        return new AnalysisState(model, rollout, step, weightBasisPoints, since, evidence, early, reason, stepCanary,
                 stepStable, minor, figures, chosen, signals, signalsDue, early, lasted, stepLasted, watchedEarlier,
                 unseen, visitors, bypassed, health, waiting);
     }

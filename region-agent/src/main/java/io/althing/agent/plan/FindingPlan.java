@@ -79,13 +79,14 @@ final class FindingPlan {
         };
     }
 
-    /** A paused rollout refuses a question to a person, and each refusal is an audit entry. It does take a signal against a step that has passed.
-     * An analysis that a person has extended asks nobody meanwhile. */
+    /** A paused rollout refuses a question to a person, and each refusal is an audit entry. It does take a signal against a step that has passed,
+     * or that a waiver would pass. An analysis that a person has extended asks nobody meanwhile. */
     private static boolean refused(RegionView.Part part, Finding finding) {
         boolean signal = part.policy().signals().stream().anyMatch(rule -> rule.signal() == finding);
         boolean answered = part.extendedUntil().isPresent() && !finding.signal();
         return (answered || part.rollout().state() == Rollout.State.PAUSED) && asksPerson(part.policy(), finding)
-                && !(signal && part.part().stepPassed());
+                && !(signal && (part.part().stepPassed()
+                        || (part.waivable().isPresent() && part.part().phase() == RegionRollout.Phase.CANARY)));
     }
 
     /** Tells the registry what was found until it knows. */
