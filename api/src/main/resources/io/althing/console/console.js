@@ -96,7 +96,8 @@ function name(encoded, roles) {
   corner.firstChild.textContent = `${reader} `;
   corner.querySelector('small').textContent = roles;
   document.querySelector('[data-sign-out]').textContent = reader === 'anonymous' ? 'Sign in' : 'Sign out';
-  dialog.close();
+  // a restart of the node ends the sign-in, and the dialog may have a change to repeat after the next
+  if (reader !== 'anonymous' && corner.textContent !== pressedBy) dialog.close();
 }
 
 async function show() {
@@ -177,7 +178,9 @@ const REFUSALS = {
   412: 'The rollout has moved on since this page showed it. Cancel, and look again',
 };
 const NO_FREEZE = 'By now no freeze holds this rollout, and it ends no monitoring or watch.';
+const DOUBLE_PRESS = 700;
 let pressed;
+let pressedBy;
 let sent = {};
 let shownEnds;
 
@@ -196,6 +199,7 @@ async function renewPreview({post, body}, request) {
 
 function ask(button, reason = '') {
   pressed = button;
+  pressedBy = document.querySelector('.who').textContent;
   sent = {};
   renewPreview(button.dataset, sent);
   dialog.querySelector('#ask-title').textContent = button.textContent;
@@ -218,7 +222,7 @@ function ask(button, reason = '') {
   words.focus();
 }
 
-const servedButtons = () => [...content.querySelectorAll('td .stop[data-post$="/rollback"]')];
+const servedButtons = (page = content) => [...page.querySelectorAll('td .stop[data-post$="/rollback"]:not([data-beyond])')];
 
 // The button for a version of which a refusal says that it is rolled back, but not quarantined.
 function quarantineButtons(refusal) {
@@ -429,6 +433,8 @@ async function send() {
   if (sent === request) fault.textContent = '';
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);
+  const unnamedIsGone = said?.rule === 'rolled-back-already' && !JSON.parse(body).version;
+  const page = unnamedIsGone ? await pageNow(1000) : undefined;
   const before = request.unsettled && rolledBackBefore(post, said, JSON.parse(body));
   const done = before || (answer?.ok && said);
   const outcome = before || (done && takenBack(post, said, JSON.parse(body), button));
@@ -450,9 +456,13 @@ async function send() {
     sent.unsettled ||= leavesOpen(answer, said) && sent.key;
     if (said?.detail?.includes('To serve nothing: ')) offerVersions({what: said.detail});
     if (said?.rule === 'which-version') fault.textContent += '. Or cancel, and press "Roll back" beside that version';
-    if (said?.rule === 'rolled-back-already' && !JSON.parse(body).version) offerServed(said.detail);
+    if (unnamedIsGone) offerServed(said.detail, page);
   } else if (outcome) {
     await confirmed(outcome, sent);
+  } else if (!starts && request.unsettled === request.key) {
+    reopen();
+    dialog.querySelector('#ask-what').textContent = 'Done, perhaps by your earlier try. Somebody may have changed it since, so look at the page.';
+    leaveOnlyClose();
   } else {
     finish();
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
@@ -460,7 +470,7 @@ async function send() {
 }
 
 // The node takes back no second version unless it is named. Asking anew empties the reason, so pressing twice does not name it either.
-function offerServed(refusal) {
+function offerServed(refusal, page) {
   const [quarantine] = quarantineButtons(refusal);
   if (quarantine) {
     ask(quarantine);
@@ -470,7 +480,7 @@ function offerServed(refusal) {
   }
   const buttons = servedButtons();
   const only = buttons.length === 1 && JSON.parse(buttons[0].dataset.body).version;
-  const offered = only && !refusal.includes(` ${only} is already`);
+  const offered = only && !refusal.includes(` ${only} is already`) && servedButtons(page).some(now => now.dataset.body === buttons[0].dataset.body);
   if (offered) ask(buttons[0]);
   dialog.querySelector('#ask-fault').textContent = refusal.replace(/(\. If another version does harm|; to take ).*|$/, offered
     ? `. Regions serve ${only}: if that does harm too, say why and press "Roll back"`
@@ -687,6 +697,11 @@ document.addEventListener('click', async event => {
         { textContent: 'Not verified: the node does not answer. Reload the page when it is back.' })));
   }
 });
-// a key that is held would answer a question that nobody has read yet
-dialog.addEventListener('keydown', event => { if (event.key === 'Enter' && event.repeat) event.preventDefault(); });
+// a key that is held or pressed twice would answer a question that nobody has read yet
+let enteredAt = -Infinity;
+document.addEventListener('keydown', event => {
+  const enter = event.key === 'Enter';
+  if (enter && (event.repeat || event.timeStamp - enteredAt < DOUBLE_PRESS) && event.target.matches(':is(dialog, form.form) :not(textarea)')) event.preventDefault();
+  if (!event.repeat) enteredAt = enter ? event.timeStamp : -Infinity;
+});
 dialog.querySelector('form').addEventListener('submit', event => { event.preventDefault(); send(); });

@@ -52,9 +52,8 @@ async function change(method, path, body, condition) {
 
 // `act` gives the address at which its result is seen.
 function onSubmit(act) {
-  // the first click of a double click, or a key that is held, may have raised a question that nobody has read yet
+  // the first click of a double click may have raised a question that nobody has read yet
   form.addEventListener('click', event => { if (event.detail > 1 && event.target.matches('button:not([type])')) event.preventDefault(); });
-  form.addEventListener('keydown', event => { if (event.key === 'Enter' && event.repeat && !event.target.matches('textarea')) event.preventDefault(); });
   form.addEventListener('submit', async event => {
     event.preventDefault();
     const button = form.querySelector('button:not([type])');

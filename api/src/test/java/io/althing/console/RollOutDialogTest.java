@@ -124,6 +124,14 @@ class RollOutDialogTest {
     }
 
     @Test
+    void the_second_of_two_quick_enters_confirms_nothing() throws Exception {
+        assertThat(browser.value("""
+                ['Enter', 'Enter', 'x', 'Enter'].map(key => document.querySelector('#ask-words')
+                  .dispatchEvent(new KeyboardEvent('keydown', {key, bubbles: true, cancelable: true}))).join()""")
+                .asText()).isEqualTo("true,false,true,true");
+    }
+
+    @Test
     void an_enter_key_that_is_held_confirms_nothing() throws Exception {
         lookUpGets("new Promise(() => {})");
         browser.enter(true);

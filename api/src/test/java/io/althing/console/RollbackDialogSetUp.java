@@ -82,6 +82,17 @@ abstract class RollbackDialogSetUp {
                 0""".formatted(answer));
     }
 
+    void v2FollowsV1AndV3FollowsV2() {
+        Moves.replace(region, Town.V2, Town.EU);
+        Moves.register(region, Town.V3);
+        Moves.replace(region, Town.V3, Town.EU);
+    }
+
+    void v3IsRolledBack() {
+        region.as(Town.OPERATOR).post("/v1/models/digits/rollback", "{\"reason\": \"harm\"}");
+        Moves.confirm(region, Town.EU);
+    }
+
     boolean serves(Region place, VersionId version) {
         return region.store().read(new Consistency.Local(),
                 state -> state.get(Table.TARGETS, Table.key(Town.DIGITS, place))).join().value().orElseThrow()

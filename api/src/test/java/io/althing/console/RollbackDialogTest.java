@@ -44,59 +44,6 @@ class RollbackDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
-    void a_tab_that_was_offline_takes_back_the_version_that_its_dialog_names_by_now() throws Exception {
-        Moves.replace(region, Town.V2, Town.EU);
-        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
-        cutTheLink();
-        confirmUntil("ask.innerText.includes('may have taken effect')");
-        Moves.register(region, Town.V3);
-        Moves.rollOut(region, Town.V3, "[\"eu-west\"]", Town.EU, 0);
-        mendTheLink();
-        confirmUntil("ask.innerText.includes('By now this takes back v3, not v2')");
-        confirmUntil("document.querySelector('#ask-cancel').textContent === 'Close'");
-
-        assertThat(serves(Town.EU, Town.V3)).isFalse();
-        assertThat(serves(Town.EU, Town.V2)).isTrue();
-    }
-
-    @Test
-    @Tag("long")
-    void a_rollback_whose_answer_was_lost_in_an_outage_ends_with_what_is_served() throws Exception {
-        v2FollowsV1AndV3FollowsV2();
-        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
-        cutTheLink();
-        confirmUntil("ask.innerText.includes('may have taken effect')");
-        v3IsRolledBack();
-        mendTheLink();
-        confirmUntil(ANSWERED);
-
-        assertThat(browser.value("ask.innerText").asText()).contains("v3 is rolled back already", "eu-west v2")
-                .doesNotContain("refused");
-    }
-
-    private static void cutTheLink() throws Exception {
-        browser.value("window.linked = fetch; window.fetch = () => Promise.reject(new TypeError()); true");
-        browser.await("!document.querySelector('#silence').hidden");
-    }
-
-    private static void mendTheLink() throws Exception {
-        browser.value("window.fetch = linked; const limit = AbortSignal.timeout;"
-                + " AbortSignal.timeout = () => limit(60_000); true");
-        browser.await("document.querySelector('#silence').hidden");
-    }
-
-    private void v2FollowsV1AndV3FollowsV2() {
-        Moves.replace(region, Town.V2, Town.EU);
-        Moves.register(region, Town.V3);
-        Moves.replace(region, Town.V3, Town.EU);
-    }
-
-    private void v3IsRolledBack() {
-        region.as(Town.OPERATOR).post("/v1/models/digits/rollback", "{\"reason\": \"harm\"}");
-        Moves.confirm(region, Town.EU);
-    }
-
-    @Test
     void once_the_newest_version_is_gone_the_served_one_is_named_and_needs_its_own_reason() throws Exception {
         v2FollowsV1AndV3FollowsV2();
         v3IsRolledBack();

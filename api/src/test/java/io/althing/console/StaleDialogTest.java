@@ -1,0 +1,108 @@
+package io.althing.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Sha256;
+import io.althing.registry.Town;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Dialogs that stay open while the link, the sign-in or what is served changes. In a real browser, where one is installed. */
+class StaleDialogTest extends RollbackDialogSetUp {
+    @Test
+    void a_refusal_names_no_served_version_that_a_colleague_has_rolled_back_since() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        v3IsRolledBack();
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"harm\"}");
+        List.of(Town.AP, Town.EU).forEach(place -> Moves.confirm(region, place));
+        changesGet(
+                "Response.json({rule: 'rolled-back-already', detail: 'digits v3 is already rolled back'}, {status: 409})");
+        browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000); true");
+        confirmUntil(ANSWERED);
+
+        assertThat(browser.value(FAULT).asText()).contains("v3 is already").doesNotContain("Regions serve");
+    }
+
+    @Test
+    void an_operator_of_one_region_is_offered_only_its_versions() throws Exception {
+        region.as(Town.ADMIN).put("/v1/tokens/" + Sha256.of("secret"),
+                "{\"holder\": \"eve\", \"roles\": [\"operator\"], \"regions\": [\"eu-west\"]}");
+        press("secret", MODEL, "Emergency rollback");
+
+        assertThat(browser.value("document.querySelector('#ask-versions').textContent").asText())
+                .isEqualTo("Roll back v1");
+    }
+
+    @Test
+    void a_dialog_outlasts_the_end_of_its_sign_in_but_not_another_persons_sign_in() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        browser.value(
+                """
+                        const plain = fetch;
+                        window.fetch = async (to, how) => how.headers['Althing-Part']
+                          ? new Response(null, {status: 304, headers: {'Althing-Reader': reader, 'Althing-Reader-Roles': 'operator'}}) : plain(to, how);
+                        true""");
+        assertThat(List.of(staysOpenFor("anonymous"), staysOpenFor("olga"), staysOpenFor("adam"))).containsExactly(true,
+                true, false);
+    }
+
+    private static boolean staysOpenFor(String reader) throws Exception {
+        browser.value("window.reader = '" + reader + "'; document.dispatchEvent(new Event('visibilitychange'))");
+        browser.await("document.querySelector('.who').textContent === '" + reader + " operator'");
+        return browser.value("ask.open").asBoolean();
+    }
+
+    @Test
+    void a_repeated_pause_says_that_its_answer_may_be_old() throws Exception {
+        press(Town.OPERATOR.id(), Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0), "Pause");
+        changesGet("keys.length === 1 ? Promise.reject() : plain(to, how)");
+        confirmUntil(ANSWERED);
+        confirmUntil("!ask.open || ask.innerText.includes('Done')");
+
+        assertThat(browser.text()).contains("perhaps by your earlier try");
+    }
+
+    @Test
+    void a_tab_that_was_offline_takes_back_the_version_that_its_dialog_names_by_now() throws Exception {
+        Moves.replace(region, Town.V2, Town.EU);
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        cutTheLink();
+        confirmUntil("ask.innerText.includes('may have taken effect')");
+        Moves.register(region, Town.V3);
+        Moves.rollOut(region, Town.V3, "[\"eu-west\"]", Town.EU, 0);
+        mendTheLink();
+        confirmUntil("ask.innerText.includes('By now this takes back v3, not v2')");
+        confirmUntil("document.querySelector('#ask-cancel').textContent === 'Close'");
+
+        assertThat(serves(Town.EU, Town.V3)).isFalse();
+        assertThat(serves(Town.EU, Town.V2)).isTrue();
+    }
+
+    @Test
+    @Tag("long")
+    void a_rollback_whose_answer_was_lost_in_an_outage_ends_with_what_is_served() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        cutTheLink();
+        confirmUntil("ask.innerText.includes('may have taken effect')");
+        v3IsRolledBack();
+        mendTheLink();
+        confirmUntil(ANSWERED);
+
+        assertThat(browser.value("ask.innerText").asText()).contains("v3 is rolled back already", "eu-west v2")
+                .doesNotContain("refused");
+    }
+
+    private static void cutTheLink() throws Exception {
+        browser.value("window.linked = fetch; window.fetch = () => Promise.reject(new TypeError()); true");
+        browser.await("!document.querySelector('#silence').hidden");
+    }
+
+    private static void mendTheLink() throws Exception {
+        browser.value("window.fetch = linked; const limit = AbortSignal.timeout;"
+                + " AbortSignal.timeout = () => limit(60_000); true");
+        browser.await("document.querySelector('#silence').hidden");
+    }
+}
