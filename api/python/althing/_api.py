@@ -25,6 +25,7 @@ _DEADLINE_SECONDS = 10
 # A partitioned region says so only at the deadline.
 _FIRST_READ_SECONDS = 2
 _UPLOAD_SILENCE_SECONDS = 120
+_LARGE_BYTES = 1 << 20
 
 Key = Union[str, int, uuid.UUID]
 # Takes a region's address, and whether this is the first turn of the regions.
@@ -53,6 +54,8 @@ class Api:
     @contextmanager
     def before_change(self, key: Key | None) -> Iterator[None]:
         """A failure of the requests that precede a change says nothing of an earlier try under its key."""
+        if key is not None:
+            _checked(key)
         try:
             yield
         except (Unavailable, NotPermitted) as error:
@@ -62,9 +65,7 @@ class Api:
 
     def post(self, path: str, body: Json, key: Key | None) -> Json:
         chosen = key is not None
-        key = str(key if chosen else uuid.uuid4())
-        if not re.fullmatch(r"[!-~]+", key):
-            raise InvalidInput(f"the key {key!r} must be of ASCII letters, digits and signs, without blanks")
+        key = _checked(uuid.uuid4() if key is None else key)
         headers = {"Content-Type": "application/json", "Idempotency-Key": key}
         data = _values.encode(body)
         try:
@@ -80,6 +81,10 @@ class Api:
         def send(api: str, _: bool) -> Answer:
             headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
             url = f"{api}/v1/artifacts/{file.digest}"
+            if file.size >= _LARGE_BYTES:
+                there = self._ask("HEAD", url, {}, None, _DEADLINE_SECONDS)
+                if there.status == 200 and there.named and there.json["size"] == str(file.size):
+                    return there
             return exchange("PUT", url, headers, file.blocks(), _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
 
         self._in_turn(send, None, only=only)
@@ -158,6 +163,12 @@ class Api:
             return Unavailable(f"no region can answer, and nothing was changed; see `althing status`{tried}")
         self._unsettled.add(key)
         return _unknown(key, tried)
+
+
+def _checked(key: Key) -> str:
+    if not re.fullmatch(r"[!-~]+", str(key)):
+        raise InvalidInput(f"the key {str(key)!r} must be of ASCII letters, digits and signs, without blanks")
+    return str(key)
 
 
 def _unknown(key: str, tried: str) -> OutcomeUnknown:

@@ -68,7 +68,8 @@ def exchange(
             raise Unanswered(f"only the interim answer {response.status} was read")
         pause = re.fullmatch(r"[0-9]{1,9}", response.getheader("Retry-After", "").strip())
         named = bool(response.getheader("Althing-Region"))
-        answer = Answer(response.status, _object(response.read()), named, int(pause[0]) if pause else 0)
+        said = {"size": response.getheader("Content-Length")} if method == "HEAD" else _object(response.read())
+        answer = Answer(response.status, said, named, int(pause[0]) if pause else 0)
         # without a length, a connection that breaks looks like the body's end
         if response.status < 300 and (answer.named or "json" in response.getheader("Content-Type", "")) and not answer.json:
             raise Unanswered("the answer is cut short")

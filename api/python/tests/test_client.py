@@ -262,6 +262,14 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.RolloutFailed, self.client_of(self.proxy(LosesQuorum)).watch, "R", progress=told.append)
         self.assertIn("  us-east: canary with copies of 5 %", told)
 
+    def test_a_large_file_is_sent_to_a_node_once(self):
+        file = _files.File("weights", "other", os.urandom(1 << 20))
+        blocks, sent = file.blocks, []
+        file.blocks = lambda: sent.append(file.name) or blocks()
+        self.client._api.upload(file)
+        self.client._api.upload(file)
+        self.assertEqual(["weights"], sent)
+
     def test_a_name_may_come_from_an_enum(self):
         names = Enum("Names", {"MODEL": self.model, "VERSION": "e1"}, type=str)
         self.client.create_model(Enum("Plain", {"MODEL": self.model}).MODEL)
