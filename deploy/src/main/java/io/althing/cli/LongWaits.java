@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,23 +14,31 @@ final class LongWaits {
     static final String RECOVERY = "waiting until the regions have seen whether their users recover";
     private static final Set<String> RULES = Set.of("frozen", "window", "person", "failing", "dependency",
             "too-many-rollouts");
+    /** Most of these end within seconds, so they are told at their second reading. */
+    private static final Set<String> USUAL = Set.of("evidence", "promote-evidence", "lockstep", "unjudged",
+            "validation");
     private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
     private Set<String> told = Set.of();
+    private Set<String> seen = Set.of();
 
     /** A line for each one that has begun or changed since the rollout was last read. */
     synchronized List<String> begun(JsonNode whole) {
         Map<String, String> steps = new HashMap<>();
         whole.path("parts").forEach(part -> steps.put(Views.text(part, "region"), Views.text(part, "step")));
         Map<String, String> lines = new HashMap<>();
-        whole.path("waits").propertyStream()
-                .filter(wait -> RULES.contains(Views.text(wait.getValue(), "rule"))
-                        || Views.text(wait.getValue(), "detail").startsWith(wait.getKey() + " is frozen "))
-                .forEach(wait -> {
-                    String detail = Views.text(wait.getValue(), "detail");
-                    lines.put(wait.getKey() + " " + steps.get(wait.getKey()) + " "
-                            + COUNTDOWN.matcher(detail).replaceAll(""), detail);
-                });
+        Set<String> all = new HashSet<>();
+        whole.path("waits").forEachEntry((region, wait) -> {
+            String rule = Views.text(wait, "rule");
+            String detail = Views.text(wait, "detail");
+            String key = region + " " + steps.get(region) + " " + COUNTDOWN.matcher(detail).replaceAll("");
+            all.add(key);
+            if (RULES.contains(rule) || detail.startsWith(region + " is frozen ")
+                    || (USUAL.contains(rule) && seen.contains(key))) {
+                lines.put(key, detail);
+            }
+        });
+        seen = all;
         if (Views.text(whole.path("rollout"), "state").equals("rolled-back")
                 && whole.findValuesAsText("recovery").contains("watching")) {
             lines.put("recovery", RECOVERY);

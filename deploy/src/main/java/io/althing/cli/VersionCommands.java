@@ -44,8 +44,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(name = "version", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Register, find, change and delete versions of models.")
 final class VersionCommands {
@@ -57,6 +59,9 @@ final class VersionCommands {
 
     /** What a registration says beside the file. */
     static final class About {
+        @Spec(Spec.Target.MIXEE)
+        private CommandSpec command;
+
         @Option(names = "--io-schema", paramLabel = "FILE", description = "JSON: {\"inputs\": [{\"name\", \"datatype\", \"shape\"}], \"outputs\": […]}; left out, what the model's file says")
         private Optional<Path> schema = Optional.empty();
 
@@ -104,11 +109,18 @@ final class VersionCommands {
         }
 
         private Stream<String> warnings() {
-            return Stream.concat(metrics.entrySet().stream()
+            return Stream.of(repeated("--metric"), repeated("--parameter"), metrics.entrySet().stream()
                     .filter(metric -> Condition.number(metric.getValue()).isEmpty())
                     .map(metric -> "warning: the metric " + metric.getKey() + " is '" + metric.getValue()
                             + "', which searches cannot compare; give one finite number with each --metric"),
-                    lineage.warnings());
+                    lineage.warnings()).flatMap(each -> each);
+        }
+
+        private Stream<String> repeated(String option) {
+            List<String> names = command.findOption(option).originalStringValues().stream().distinct()
+                    .map(pair -> pair.split("=", 2)[0]).toList();
+            return names.stream().distinct().filter(name -> names.indexOf(name) != names.lastIndexOf(name))
+                    .map(name -> "warning: " + option + " gives " + name + " several values; only the last is kept");
         }
 
         private boolean tried() {

@@ -83,12 +83,13 @@ final class Views {
         rolloutHead(json.path("rollout"), out);
         TextTable table = new TextTable("REGION", "PHASE", "WEIGHT", "STEP", "PASSED", "RECOVERY", "WAITS FOR");
         String reason = text(json.path("rollout"), "why");
+        String state = "the rollout is " + text(json.path("rollout"), "state").replace('-', ' ');
         json.path("parts").forEach(p -> {
             JsonNode wait = json.path("waits").path(text(p, "region"));
             String why = switch (text(p, "phase")) {
                 case "promoted" -> AFTER_PROMOTION.contains(text(wait, "rule")) ? text(wait, "detail") : "";
                 case "rolled-back" -> text(p, "why");
-                default -> reason.isEmpty() ? text(wait, "detail") : text(wait, "detail").replace(": " + reason, "");
+                default -> text(wait, "detail").replace(state + ": " + reason, state);
             };
             table.row(text(p, "region"), text(p, "phase"), shares.text(p),
                     step(p, "step"), step(p, "passed"), text(p, "recovery"), why);

@@ -96,6 +96,15 @@ class AlthingTest extends AlthingSetUp {
     }
 
     @Test
+    void the_reason_of_a_freeze_is_shown_whole() {
+        us.answer("GET /v1/rollouts/" + ID, 200, """
+                {"rollout": {"state": "running", "why": "requested"}, "parts": [{"region": "us-east"}],
+                 "waits": {"us-east": {"rule": "frozen", "detail": "frozen (sale: requested by marketing)"}}}""");
+        run("rollout", "show", ID);
+        assertThat(out.toString()).contains("sale: requested by marketing");
+    }
+
+    @Test
     void a_rollout_that_waits_for_evidence_is_shown_with_what_the_regions_analysis_lacks() {
         us.answer("GET /v1/rollouts/" + ID, 200, """
                 {"rollout": {"id": "%s"}, "parts": [{"region": "us-east", "phase": "canary"}, {"region": "eu-west"}],

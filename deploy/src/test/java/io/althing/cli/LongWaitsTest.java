@@ -18,6 +18,14 @@ class LongWaitsTest {
     }
 
     @Test
+    void a_wait_for_users_is_told_once_if_it_lasts() {
+        assertThat(told(0, "evidence", "waits for enough samples")).isEmpty();
+        assertThat(told(2, "evidence", "waits for enough samples")).isEmpty();
+        assertThat(told(2, "evidence", "waits for enough samples")).containsExactly("waits for enough samples");
+        assertThat(told(2, "evidence", "waits for enough samples")).isEmpty();
+    }
+
+    @Test
     void a_second_wait_of_the_same_kind_is_told_and_a_countdown_is_not() {
         assertThat(told(0, "person", "waits")).hasSize(1);
         assertThat(told(2, "person", "waits")).hasSize(1);

@@ -53,10 +53,13 @@ class RegisterTest {
             }
             region.answer("POST /v1/models/m/versions", 201, "{\"model\":\"m\",\"version\":\"v1\"}");
 
-            assertThat(register(region, model, "--metric=auc=0.9,f1=0.8", "--metric=loss=", "--metric=recall=1e-3",
+            assertThat(register(region, model, "--metric=auc=0.9,f1=0.8", "--metric=loss=1", "--metric=loss=",
+                    "--metric=recall=1e-3",
                     "--parameter=lr=0.1,depth=3", "--parameter=tree=Tree(a=1, b=2)")).as(told.toString()).isZero();
 
-            assertThat(told.toString()).contains("metric auc is '0.9,f1=0.8'", "metric loss is ''", "parameter lr is")
+            assertThat(told.toString())
+                    .contains("metric auc is '0.9,f1=0.8'", "metric loss is ''", "parameter lr is",
+                            "gives loss several values")
                     .doesNotContain("metric recall", "parameter tree");
             JsonNode body = new ObjectMapper().readTree(List.copyOf(region.asked).getLast().body());
             assertThat(body.at("/artifacts/1/name").asText()).isEqualTo("model.onnx.data");
