@@ -7,7 +7,7 @@ import re
 import time
 import uuid
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Union
 
 from . import _values
@@ -82,9 +82,10 @@ class Api:
             headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
             url = f"{api}/v1/artifacts/{file.digest}"
             if file.size >= _LARGE_BYTES:
-                there = self._ask("HEAD", url, {}, None, _DEADLINE_SECONDS)
-                if there.status == 200 and there.named and there.json["size"] == str(file.size):
-                    return there
+                with suppress(Unanswered):
+                    there = self._ask("HEAD", url, {}, None, _DEADLINE_SECONDS)
+                    if there.status == 200 and there.named and there.json["size"] == str(file.size):
+                        return there
             return exchange("PUT", url, headers, file.blocks(), _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
 
         self._in_turn(send, None, only=only)
@@ -166,8 +167,8 @@ class Api:
 
 
 def _checked(key: Key) -> str:
-    if not re.fullmatch(r"[!-~]+", str(key)):
-        raise InvalidInput(f"the key {str(key)!r} must be of ASCII letters, digits and signs, without blanks")
+    if not re.fullmatch(r"[!-~]{1,128}", str(key)):
+        raise InvalidInput(f"the key {str(key)!r} must be of up to 128 ASCII letters, digits and signs, without blanks")
     return str(key)
 
 
