@@ -47,7 +47,8 @@ final class FreezeEnd {
             return !said.isEmpty() && named.matches()
                     ? at(Optional.ofNullable(named.group(1)), Optional.ofNullable(named.group(2))
                             .map(time -> LocalTime.parse(time, CLOCK)).orElse(MORNING), now).toInstant()
-                    : OffsetDateTime.parse(said.toUpperCase(Locale.ROOT).replace(' ', 'T')).toInstant();
+                    : OffsetDateTime.parse(said.toUpperCase(Locale.ROOT).replace(" UTC", "Z").replace(' ', 'T'))
+                            .toInstant();
         } catch (DateTimeException e) {
             throw UserError.usage("--until " + text + " is no time: write monday, 'monday 14:00', tomorrow, 18:00,"
                     + " 2026-01-31, 2026-01-31T12:00Z, or a length such as 90m, 12h or 3d");

@@ -1,11 +1,12 @@
 package io.althing.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /** The waits of a watched rollout that may last for days, and that none of its events announces. Any thread. */
@@ -14,31 +15,38 @@ final class LongWaits {
     static final String RECOVERY = "waiting until the regions have seen whether their users recover";
     private static final Set<String> RULES = Set.of("frozen", "window", "person", "failing", "dependency",
             "too-many-rollouts");
-    /** Most of these end within seconds, so they are told at their second reading. */
-    private static final Set<String> USUAL = Set.of("evidence", "promote-evidence", "lockstep", "unjudged",
-            "validation");
+    /** Events tell of these. */
+    private static final Set<String> ANNOUNCED = Set.of("finished-here", "not-running", "approval");
+    /** Most other waits end sooner, and are not worth a line then. */
+    private static final Duration LASTING = Duration.ofSeconds(15);
     private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
+    private final LongSupplier nanoClock;
     private Set<String> told = Set.of();
-    private Set<String> seen = Set.of();
+    private Map<String, Long> firstSeen = Map.of();
+
+    LongWaits(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+    }
 
     /** A line for each one that has begun or changed since the rollout was last read. */
     synchronized List<String> begun(JsonNode whole) {
         Map<String, String> steps = new HashMap<>();
         whole.path("parts").forEach(part -> steps.put(Views.text(part, "region"), Views.text(part, "step")));
         Map<String, String> lines = new HashMap<>();
-        Set<String> all = new HashSet<>();
+        Map<String, Long> all = new HashMap<>();
+        long now = nanoClock.getAsLong();
         whole.path("waits").forEachEntry((region, wait) -> {
             String rule = Views.text(wait, "rule");
             String detail = Views.text(wait, "detail");
             String key = region + " " + steps.get(region) + " " + COUNTDOWN.matcher(detail).replaceAll("");
-            all.add(key);
+            all.put(key, firstSeen.getOrDefault(key, now));
             if (RULES.contains(rule) || detail.startsWith(region + " is frozen ")
-                    || (USUAL.contains(rule) && seen.contains(key))) {
+                    || (!ANNOUNCED.contains(rule) && now - all.get(key) >= LASTING.toNanos())) {
                 lines.put(key, detail);
             }
         });
-        seen = all;
+        firstSeen = all;
         if (Views.text(whole.path("rollout"), "state").equals("rolled-back")
                 && whole.findValuesAsText("recovery").contains("watching")) {
             lines.put("recovery", RECOVERY);

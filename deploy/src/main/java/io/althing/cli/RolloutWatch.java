@@ -43,7 +43,7 @@ final class RolloutWatch {
     /** This rollout's votes; the event of a result names only the vote. */
     private final Set<String> votes = new HashSet<>();
     private final Set<String> notBegun = new HashSet<>();
-    private final LongWaits waits = new LongWaits();
+    private final LongWaits waits = new LongWaits(System::nanoTime);
     private final Duration betweenReads;
     private final WatchOutage outage;
     private Optional<String> lastSeen = Optional.empty();

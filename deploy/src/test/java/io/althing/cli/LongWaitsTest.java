@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.JsonNodes;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LongWaitsTest {
-    private final LongWaits waits = new LongWaits();
+    private final AtomicLong clock = new AtomicLong();
+    private final LongWaits waits = new LongWaits(clock::get);
 
     private List<String> told(int step, String rule, String detail) {
         ObjectNode whole = JsonNodes.object();
@@ -17,12 +22,16 @@ class LongWaitsTest {
         return waits.begun(whole);
     }
 
-    @Test
-    void a_wait_for_users_is_told_once_if_it_lasts() {
-        assertThat(told(0, "evidence", "waits for enough samples")).isEmpty();
-        assertThat(told(2, "evidence", "waits for enough samples")).isEmpty();
-        assertThat(told(2, "evidence", "waits for enough samples")).containsExactly("waits for enough samples");
-        assertThat(told(2, "evidence", "waits for enough samples")).isEmpty();
+    @ParameterizedTest
+    @CsvSource({"evidence, 1", "bake, 1", "unconfirmed, 1", "finished-here, 0"})
+    void a_usual_wait_is_told_once_if_it_lasts(String rule, int lines) {
+        assertThat(told(0, rule, "waits 7200 s more")).isEmpty();
+        clock.addAndGet(Duration.ofSeconds(10).toNanos());
+        assertThat(told(0, rule, "waits 7190 s more")).isEmpty();
+        clock.addAndGet(Duration.ofSeconds(10).toNanos());
+        assertThat(told(0, rule, "waits 7180 s more")).hasSize(lines);
+        assertThat(told(0, rule, "waits 7179 s more")).isEmpty();
+        assertThat(told(2, rule, "waits 7179 s more")).as("at the next step").isEmpty();
     }
 
     @Test
