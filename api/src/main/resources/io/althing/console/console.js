@@ -254,7 +254,10 @@ function offerVersions({what = ''}) {
 
 // What is changed after the press would not be sent.
 function lock(sending) {
-  dialog.querySelector('#ask-ok').disabled = dialog.querySelector('#ask-regions').disabled = dialog.querySelector('#ask-words').readOnly = sending;
+  const ok = dialog.querySelector('#ask-ok');
+  ok.disabled = dialog.querySelector('#ask-regions').disabled = dialog.querySelector('#ask-words').readOnly = sending;
+  // a disabled button loses the focus
+  if (!sending && document.activeElement === document.body) ok.focus();
 }
 
 function offerRegions({regions, unserved}) {
@@ -700,7 +703,7 @@ document.addEventListener('click', async event => {
 // a key that is held or pressed twice would answer a question that nobody has read yet
 let enteredAt = -Infinity;
 document.addEventListener('keydown', event => {
-  const enter = event.key === 'Enter';
+  const enter = event.key === 'Enter' || (event.key === ' ' && event.target.matches('button'));
   if (enter && (event.repeat || event.timeStamp - enteredAt < DOUBLE_PRESS) && event.target.matches(':is(dialog, form.form) :not(textarea)')) event.preventDefault();
   if (!event.repeat) enteredAt = enter ? event.timeStamp : -Infinity;
 });

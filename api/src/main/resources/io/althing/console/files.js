@@ -140,7 +140,8 @@ async function tensor(file, range, classes) {
   const value = await file.fields(range);
   const name = await file.text(value[1]?.[0]);
   const type = await file.fields(value[2]?.[0]);
-  if (type[4]) return {name, datatype: 'FP32', shape: [-1, classes.get(name) ?? -1]};
+  // a sequence of maps is scikit-learn's ZipMap, which agents serve as a table
+  if (type[4]) return {name, datatype: 'FP32', shape: [-1, classes.get(name) ?? -1], ...!(await file.fields((await file.fields(type[4][0]))[1]?.[0]))[5] && {sequence: true}};
   const {1: element, 2: extents} = await file.fields(type[1]?.[0]);
   const shape = [];
   for (const extent of (await file.fields(extents?.[0]))[1] ?? []) shape.push(Math.max(-1, (await file.fields(extent))[1]?.[0] ?? -1));

@@ -71,9 +71,9 @@ function onSubmit(act) {
     });
     removeEventListener('beforeunload', stay);
     for (const each of fields) each.disabled = false;
-    if (fields.includes(focused)) focused.focus({preventScroll: true});
     // the next page may load slowly; its loading may be stopped, and Back may restore this one
     button.disabled = Boolean(next);
+    if ([...fields, button].includes(focused)) focused.focus({preventScroll: true});
     const enable = () => { button.disabled = false; };
     addEventListener('pageshow', enable, {once: true});
     window.navigation?.addEventListener('navigateerror', enable, {once: true});
@@ -232,7 +232,8 @@ async function newVersion() {
       const open = misdeclared.filter(output => described.outputs.includes(output)).map(({name, shape}) =>
         `The output ${name} has ${shape.splice(1, 1, -1)} columns, and the file declares 1. With -1, a later version with another width is not refused.`);
       const text = written(described);
-      const warning = [...open, registered && schemaWarning(described, registered, served)].filter(Boolean).join(' ');
+      const sequences = [...schema.inputs, ...schema.outputs].filter(each => each.sequence).map(({name}) => `${name} is a sequence, which agents cannot serve. Export the model with tensors.`);
+      const warning = [...sequences, ...open, registered && schemaWarning(described, registered, served)].filter(Boolean).join(' ');
       // an edit stays while the file says the same
       if (text !== offered || !field('ioSchema')) form.elements.ioSchema.value = offered = text;
       note.className = warning ? 'doubtful' : 'note';
@@ -321,7 +322,10 @@ function edit() {
     const tags = {...Object.fromEntries(rows.filter(row => !row.removed && changed(row.text)).map(row => [row.key, row.text.value.trim()])), ...pairs('tags')};
     const untag = rows.filter(row => row.removed && !Object.hasOwn(tags, row.key)).map(row => row.key);
     const texts = ['description', 'owner'].filter(name => changed(form.elements[name])).map(name => [name, field(name)]);
-    if (texts.length || untag.length || Object.keys(tags).length) await save({...Object.fromEntries(texts), tags, untag});
+    const body = {...Object.fromEntries(texts), tags, untag};
+    // what differs from the page is then no longer what differs from the registry
+    if (unsettled.open && unsettled.text !== JSON.stringify([`/v1${path}`, body])) throw new Error(`Your earlier try ${DOUBT}. To change anything else, copy what you typed, and reload the page`);
+    if (texts.length || untag.length || Object.keys(tags).length) await save(body);
     return `/console${path}`;
   });
 }
@@ -385,7 +389,11 @@ function newFreeze() {
     if (field('models') && !models.length) throw new Error('Name the models, or leave the field empty');
     if (new Date(until.value) <= new Date()) throw new Error('This time has passed; choose a later one');
     const all = form.dataset.everywhere === 'true' && regions.length === boxes.length;
-    await change('POST', '/v1/freezes', {until: new Date(until.value).toISOString(), reason: field('reason'), regions: all ? [] : regions, models});
+    const repeated = unsettled.open;
+    const {id} = await change('POST', '/v1/freezes', {until: new Date(until.value).toISOString(), reason: field('reason'), regions: all ? [] : regions, models});
+    if (repeated && (await ask('GET', '/v1/freezes')).said?.items?.every(freeze => freeze.id !== id)) {
+      throw new Error(`Your earlier try began a freeze, and somebody has lifted it since. ${AGAIN} to begin another`);
+    }
     return '/';
   });
 }
@@ -500,7 +508,13 @@ function editPolicy() {
       unsettled = {};
       throw new Error(`${CHANGED}. To replace it with yours, press the button once more`);
     }
+    const repeated = unsettled.open;
     await change('PUT', '/v1/policies/global', proposal, {'If-Match': `"${revision}"`});
+    const now = repeated && await check().catch(() => undefined);
+    if (now && now.proposed !== now.typed) {
+      questioned = now.proposed;
+      throw new Error('Your earlier try took effect, and another file was proposed since. To replace it with yours, press the button once more');
+    }
     sessionStorage.removeItem(key);
     return '/console/policies';
   });

@@ -42,6 +42,41 @@ class EditFormsTest {
         browser.await("location.pathname === '/console/models" + path + "' && document.readyState === 'complete'");
     }
 
+    private void pressAndLoseTheAnswer(String button) throws Exception {
+        browser.value("""
+                const plain = fetch;
+                window.fetch = async (to, how) => !how.headers['Idempotency-Key'] ? plain(to, how)
+                  : (await plain(to, how), window.fetch = plain, Promise.reject());
+                document.querySelector('form.form button:not([type])').focus()""");
+        browser.press(button);
+        browser.await("document.body.innerText.includes('gave no answer')");
+        assertThat(browser.value("document.activeElement.textContent").asText()).isEqualTo(button);
+    }
+
+    @Test
+    void an_edit_that_is_taken_back_after_a_lost_answer_does_not_pass_for_saved() throws Exception {
+        browser.follow("Edit");
+        browser.type("[data-key=tier] textarea", "2");
+        pressAndLoseTheAnswer("Save");
+        browser.type("[data-key=tier] textarea", "1");
+        browser.press("Save");
+        browser.await("document.body.innerText.includes('reload the page')");
+    }
+
+    @Test
+    void a_repeated_freeze_that_was_lifted_meanwhile_does_not_pass_for_begun() throws Exception {
+        browser.follow("rollouts");
+        browser.follow("Freeze rollouts");
+        browser.await("document.forms.freeze.until.value");
+        browser.type("[name=reason]", "sale");
+        pressAndLoseTheAnswer("Freeze");
+        String id = region.as(Town.ADMIN).get("/v1/freezes").json().getJsonArray("items").getJsonObject(0)
+                .getString("id");
+        region.as(Town.ADMIN).post("/v1/freezes/" + id + "/lift", "{}");
+        browser.press("Freeze");
+        browser.await("document.body.innerText.includes('has lifted it since')");
+    }
+
     @Test
     void an_edit_keeps_the_other_tags_and_does_not_overwrite_a_later_change() throws Exception {
         browser.follow("Edit");

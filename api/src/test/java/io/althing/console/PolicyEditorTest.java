@@ -61,7 +61,21 @@ class PolicyEditorTest {
             browser.press("Download");
             browser.await("window.saved");
             requireOwnFileIsKnownAfterAReload(browser);
+            requireRepeatNoticesALaterFile(browser);
         }
+    }
+
+    private static void requireRepeatNoticesALaterFile(Chromium browser) throws Exception {
+        browser.value(
+                """
+                        let puts = 0;
+                        window.fetch = async (path, request) => request.method === 'PUT' && !puts++ ? Promise.reject()
+                          : Response.json({faults: [], warnings: [], changes: [], proposal: {}, typed: 'more', proposed: 'mine'}); true""");
+        browser.value("document.querySelector('[name=text]').value = 'more'");
+        browser.press("Propose");
+        browser.await(FAULT + ".includes('gave no answer')");
+        browser.press("Propose");
+        browser.await(FAULT + ".includes('another file was proposed since')");
     }
 
     private static void requireOwnFileIsKnownAfterAReload(Chromium browser) throws Exception {

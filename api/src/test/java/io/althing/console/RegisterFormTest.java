@@ -71,6 +71,10 @@ class RegisterFormTest {
             assertThat(warning(browser, "[-1, -1]", "ba")).contains("another order");
             browser.choose("[name=files]", model.resolveSibling("three-targets.onnx").toAbsolutePath().normalize());
             browser.await("document.body.innerText.includes('has 3 columns, and the file declares 1')");
+            browser.choose("[name=files]",
+                    Path.of("../region-agent/src/test/resources/outside/models/sequence/model.onnx").toAbsolutePath()
+                            .normalize());
+            browser.await("document.body.innerText.includes('is a sequence, which agents cannot serve')");
             requireSchemaOfAFileThatIsStillRead(browser, model);
         }
     }
