@@ -44,21 +44,16 @@ final class EffectSize {
         // before a small arm's first rare event, only the other arm tells how far equal versions may differ
         double equal = Past.of(totals, scale).variance() * (canarySpread + stableSpread) / (weightSum * weightSum);
         double better = halfWidth(Math.max(variance(totals, scale), equal), planned);
-        double worse = better;
-        if (scale instanceof Scale.Binary) {
-            double loss = up ? estimate : -estimate;
-            double mean = mean(totals.of(Arm.STABLE), scale);
-            double failing = up ? mean : 1 - mean;
-            // no canary gains more than the stable version fails, or loses more than it succeeds
-            better = Math.min(better, atMost(Math.max(failing, -loss)) + loss);
-            worse = Math.min(towardsHarm(totals, scale, planned, bad), atMost(Math.max(1 - failing, loss)) - loss);
-        }
+        double worse = scale instanceof Scale.Binary ? towardsHarm(totals, scale, planned, bad) : better;
+        // the canary's mean lies on the scale, so the stable version's mean limits the difference
+        double stable = mean(totals.of(Arm.STABLE), scale);
+        double low = Math.max(estimate - (up ? better : worse), -atMost(Math.max(stable, -estimate)));
+        double high = Math.min(estimate + (up ? worse : better), atMost(Math.max(1 - stable, estimate)));
         double unit = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
-        return Optional.of(Effect.between(estimate * unit, estimate * unit - (up ? better : worse) * unit,
-                estimate * unit + (up ? worse : better) * unit));
+        return Optional.of(Effect.between(estimate * unit, low * unit, high * unit));
     }
 
-    /** The upper end for a share of the stable version's users. It is above 0, so it never makes a difference look certain. */
+    /** The upper end for a mean of the stable version, as a share of the scale. It is above 0, so it never makes a difference look certain. */
     private double atMost(double share) {
         double width = 1;
         for (int round = 0; round < ROUNDS; round++) {
