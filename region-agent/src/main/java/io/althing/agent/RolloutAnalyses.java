@@ -208,7 +208,7 @@ final class RolloutAnalyses {
         analyses.forEach((rollout, analysis) -> analysis.passes(now,
                 held.contains(rollout) || analysis.awaitsUsers(leads)));
         view.rollouts().forEach(part -> Optional.ofNullable(analyses.get(part.rollout().id()))
-                .ifPresent(analysis -> analysis.follow(part)));
+                .ifPresent(analysis -> analysis.follow(part, leads)));
     }
 
     /** Takes the checks that are due for what is served. */

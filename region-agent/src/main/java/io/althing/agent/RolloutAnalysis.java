@@ -188,13 +188,14 @@ final class RolloutAnalysis {
     }
 
     /** Notes whether the step waits with its pass, or for a person's answer. */
-    void follow(RegionView.Part part) {
-        waiting.note(part, time.stepLasted(), () -> condition(result(false)));
+    void follow(RegionView.Part part, boolean leads) {
+        waiting.note(part, leads, time.stepLasted(), this::condition);
     }
 
-    private Optional<StepWait.Condition> condition(AnalysisState.AnalysisResult found) {
+    private Optional<StepWait.Condition> condition() {
         return last.flatMap(
-                check -> hindrances.condition(check.totals(), found, absence.lacking(check.totals()).isPresent()));
+                check -> hindrances.condition(check.totals(), result(true),
+                        absence.lacking(check.totals()).isPresent()));
     }
 
     /**
@@ -325,7 +326,7 @@ final class RolloutAnalysis {
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
-                waiting.state(condition(found)));
+                waiting.state(condition()));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 /** Follows a step while it waits with its pass, or for a person's answer. Not thread-safe. */
 final class StepWait {
     private Duration passedUntil = Duration.ZERO;
+    private Duration stoodByUntil = Duration.ZERO;
     /** An agent that starts during a wait does not know what a person was told. */
     private Condition best = Condition.SOUND;
     /** An answer covers what the question said, also if that has gone and come again. */
@@ -20,7 +21,9 @@ final class StepWait {
 
     /** How the canary does, from good to bad. */
     enum Condition {
-        SOUND, BLOCKED, OVERLOADED,
+        SOUND,
+        /** A metric looks worse than allowed. That outdates a question, while a region that was let go does not wait for it. */
+        DOUBTED, BLOCKED, OVERLOADED,
         /** It turns more than a tenth of its users away. */
         BADLY_OVERLOADED,
         /** It fails for most of its users, or turns them away. */
@@ -34,7 +37,8 @@ final class StepWait {
     }
 
     /** @param now empty if the agent cannot tell */
-    void note(RegionView.Part part, Duration stepLasted, Supplier<Optional<Condition>> now) {
+    void note(RegionView.Part part, boolean leads, Duration stepLasted, Supplier<Optional<Condition>> now) {
+        stoodByUntil = leads ? stoodByUntil : stepLasted;
         passedUntil = part.part().stepPassed() ? stepLasted : passedUntil;
         hadPass |= part.part().stepPassed();
         lostPass = hadPass && !part.part().stepPassed();
@@ -57,6 +61,8 @@ final class StepWait {
 
     AnalysisState.Waiting state(Optional<Condition> known) {
         Condition now = known.orElse(Condition.SOUND);
-        return new AnalysisState.Waiting(passedUntil, now != Condition.SOUND, now.compareTo(best) > 0);
+        boolean blocked = now.compareTo(Condition.BLOCKED) >= 0;
+        return new AnalysisState.Waiting(passedUntil, blocked, now.compareTo(best) > 0 && (blocked || asked),
+                stoodByUntil);
     }
 }

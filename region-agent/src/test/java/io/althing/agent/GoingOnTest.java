@@ -114,6 +114,26 @@ class GoingOnTest extends UsersStory {
     }
 
     @Test
+    void a_metric_that_began_to_look_worse_after_the_question_is_not_waived_with_it() {
+        policy(QUARTER, TOO_MANY, "{name: accuracy, kind: rate, bad: decrease, rollbackBeyond: {relative: 0.5},"
+                + " promoteWithin: {absolute: 0.02}, labelWindow: 3s}");
+        users.perTick = 1;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
+        users.perTick = 30;
+        world.station(AP).accuracy.put(V2, 0.7);
+        world.until("the reason names it", () -> world.rollout(id).why().contains("looks worse"));
+
+        world.resumeWithoutEvidence(id);
+        world.passes(2_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+
+        world.resumeWithoutEvidence(id);
+        world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
     void an_analysis_is_shown_as_inconclusive_only_while_its_time_is_up() {
         policy(TWO, TOO_MANY, ERRORS);
         RolloutId id = world.rollout(V2, AP);

@@ -10,6 +10,7 @@ import io.althing.registry.Signature;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -131,9 +132,9 @@ final class AnalysisPlan {
         return needsNoProof(part) && state.early() == AnalysisState.AnalysisResult.CONTINUE && convinces(part, state);
     }
 
-    /** Whether {@code maxDuration} does not end the analysis now: it had its result, or a person has given it more time. */
+    /** Whether {@code maxDuration} does not end the analysis now: it had its result, or a person or a signal has given it more time. */
     static boolean hasTime(RegionView.Part part, AnalysisState state) {
-        return part.extendedUntil().isPresent()
+        return part.extendedUntil().isPresent() || slowed(part, state)
                 || (part.waivable().isEmpty() && !letGo(part) && (decided(part) || ripe(part, state)));
     }
 
@@ -147,7 +148,7 @@ final class AnalysisPlan {
         boolean lacks = state.result() == AnalysisState.AnalysisResult.PARTIAL;
         // a standby may be without users while its region has many
         boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0 && now.team().leads();
-        boolean noData = silent && onNoData != RegionPolicy.OnNoData.WAIT && !letGo(part)
+        boolean noData = silent && onNoData != RegionPolicy.OnNoData.WAIT && !letGo(part) && !tookOver(part, state)
                 && (!state.counted() || overdue(part, state));
         boolean over = switch (state.result()) {
             case INCONCLUSIVE -> !(decided(part) || ripe(part, state))
@@ -174,7 +175,13 @@ final class AnalysisPlan {
     /** Whether a version has been without users for so long that the policy takes the canary back, even if the step had some before. */
     private static boolean deserted(RegionView.Part part, AnalysisState state) {
         return part.policy().analysis().onNoData() == RegionPolicy.OnNoData.ROLLBACK && !letGo(part)
-                && state.unseen().toMillis() >= longest(part) && stuck(part, state);
+                && state.unseen().toMillis() >= longest(part) && stuck(part, state) && !tookOver(part, state);
+    }
+
+    /** Whether the agent has not led for long enough to know that its region lacks users. */
+    private static boolean tookOver(RegionView.Part part, AnalysisState state) {
+        Duration until = state.waiting().stoodByUntil();
+        return until.isPositive() && state.stepLasted().minus(until).toMillis() < longest(part);
     }
 
     static boolean overdue(RegionView.Part part, AnalysisState state) {
