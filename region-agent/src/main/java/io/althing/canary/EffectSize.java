@@ -42,8 +42,10 @@ final class EffectSize {
         double estimate = differenceSum / weightSum;
         boolean up = bad == HarmDirection.INCREASE;
         // before a small arm's first rare event, only the other arm tells how far equal versions may differ
-        double equal = Past.of(totals, scale).variance() * (canarySpread + stableSpread) / (weightSum * weightSum);
-        double better = halfWidth(Math.max(variance(totals, scale), equal), planned);
+        double pooled = Past.of(totals, scale).variance();
+        double equal = pooled * (canarySpread + stableSpread) / (weightSum * weightSum);
+        double better = halfWidth(Math.max(variance(totals, scale), equal),
+                Math.max(planned, StrictMath.sqrt(pooled) / 10));
         double worse = scale instanceof Scale.Binary ? towardsHarm(totals, scale, planned, bad) : better;
         // the canary's mean lies on the scale, so the stable version's mean limits the difference
         double stable = mean(totals.of(Arm.STABLE), scale);

@@ -62,6 +62,18 @@ class EffectSizeTest {
     }
 
     @Test
+    void a_canary_that_fails_all_its_users_looks_worse_however_strict_the_margin() {
+        var check = new Cells(2);
+        check.add(Arm.CANARY, 1, 9);
+        check.add(Arm.STABLE, 0, 190);
+        check.add(Arm.STABLE, 1, 1);
+        var size = new EffectSize();
+        size.close(check, RATE);
+
+        assertThat(size.effect(check, RATE, 0.001, HarmDirection.INCREASE).orElseThrow().lowValue()).isGreaterThan(0.3);
+    }
+
+    @Test
     void no_range_allows_a_gain_far_beyond_what_the_stable_version_fails() {
         var check = new Cells(2);
         check.add(Arm.CANARY, 0, 90);
