@@ -70,6 +70,13 @@ final class EvidenceReport {
         return new RegionEvidence.ArmCounts(counts.n(), counts.bad());
     }
 
+    /** A proof of the margins stays the verdict, although the step may be held up by now. */
+    static String reason(Verdict verdict, AnalysisState.AnalysisResult found) {
+        return verdict instanceof Verdict.Promote && found != AnalysisState.AnalysisResult.PROMOTE
+                ? "every gating metric was within its margin earlier"
+                : verdict.reason();
+    }
+
     /**
      * @param doubted whether a metric looks worse than allowed, and no proof of a margin covers that
      * @param late whether the policy's {@code maxDuration} is over

@@ -182,11 +182,8 @@ final class Hindrances {
                     ? StepWait.Condition.BADLY_OVERLOADED
                     : StepWait.Condition.OVERLOADED);
         }
-        return Optional.of(found == AnalysisState.AnalysisResult.PARTIAL
-                ? StepWait.Condition.BLOCKED
-                : found == AnalysisState.AnalysisResult.DOUBTFUL
-                        ? StepWait.Condition.DOUBTED
-                        : StepWait.Condition.SOUND)
+        return Optional.of(
+                found == AnalysisState.AnalysisResult.PARTIAL ? StepWait.Condition.BLOCKED : StepWait.Condition.SOUND)
                 .filter(known -> counted && !unreported && withoutLatencies().isEmpty() && lostUsers(totals).isEmpty());
     }
 

@@ -189,7 +189,7 @@ final class RolloutAnalysis {
 
     /** Notes whether the step waits with its pass, or for a person's answer. */
     void follow(RegionView.Part part, boolean leads) {
-        waiting.note(part, leads, time.stepLasted(), this::condition);
+        waiting.note(part, leads, time.stepLasted(), this::condition, Signals.doubted(differences()));
     }
 
     private Optional<StepWait.Condition> condition() {
@@ -316,7 +316,7 @@ final class RolloutAnalysis {
                                 ? Signals.doubt(differences())
                                 : Optional.empty())
                         .map(why -> why + "; ").orElse("")
-                        + last.map(check -> check.verdict().reason()).orElse("no check yet")
+                        + last.map(check -> EvidenceReport.reason(check.verdict(), found)).orElse("no check yet")
                         + hindrances.lostValues(found),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
@@ -326,7 +326,7 @@ final class RolloutAnalysis {
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
-                waiting.state(condition()));
+                waiting.state(condition(), Signals.doubted(differences())));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** What hints at harm before the evidence suffices: each hint with its figures, for the policy to react to. */
 final class Signals {
@@ -97,6 +99,12 @@ final class Signals {
         return metrics.stream().filter(metric -> metric.rule().mode() != MetricRule.Mode.DRY_RUN).filter(Signals::worse)
                 .findFirst().map(metric -> MetricWords.difference(metric.rule(), metric.effect().get())
                         + " looks worse than allowed, and more users are needed to be sure");
+    }
+
+    /** The names of all such metrics. */
+    static Set<String> doubted(List<AgentStatus.Metric> metrics) {
+        return metrics.stream().filter(metric -> metric.rule().mode() != MetricRule.Mode.DRY_RUN).filter(Signals::worse)
+                .map(metric -> metric.rule().name()).collect(Collectors.toSet());
     }
 
     /** Whether such a metric has no {@code promoteWithin}, or lies beyond that too: what an earlier step proved need not hold under more load. */

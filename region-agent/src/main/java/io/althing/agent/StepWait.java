@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Follows a step while it waits with its pass, or for a person's answer. Not thread-safe. */
@@ -16,14 +17,14 @@ final class StepWait {
     private Condition best = Condition.SOUND;
     /** An answer covers what the question said, also if that has gone and come again. */
     private boolean asked;
+    /** The metrics that looked worse than allowed when the region asked. A region that was let go waits for no such metric. */
+    private Set<String> doubtedBefore = Set.of();
     private boolean hadPass;
     private boolean lostPass;
 
     /** How the canary does, from good to bad. */
     enum Condition {
-        SOUND,
-        /** A metric looks worse than allowed. That outdates a question, while a region that was let go does not wait for it. */
-        DOUBTED, BLOCKED, OVERLOADED,
+        SOUND, BLOCKED, OVERLOADED,
         /** It turns more than a tenth of its users away. */
         BADLY_OVERLOADED,
         /** It fails for most of its users, or turns them away. */
@@ -37,7 +38,8 @@ final class StepWait {
     }
 
     /** @param now empty if the agent cannot tell */
-    void note(RegionView.Part part, boolean leads, Duration stepLasted, Supplier<Optional<Condition>> now) {
+    void note(RegionView.Part part, boolean leads, Duration stepLasted, Supplier<Optional<Condition>> now,
+            Set<String> doubted) {
         stoodByUntil = leads ? stoodByUntil : stepLasted;
         passedUntil = part.part().stepPassed() ? stepLasted : passedUntil;
         hadPass |= part.part().stepPassed();
@@ -49,6 +51,7 @@ final class StepWait {
             best = Collections.min(List.of(best, now.get().orElse(Condition.BLOCKED)));
         }
         asked = asks;
+        doubtedBefore = asks ? doubtedBefore : doubted;
     }
 
     boolean hadPass() {
@@ -59,10 +62,9 @@ final class StepWait {
         return lostPass;
     }
 
-    AnalysisState.Waiting state(Optional<Condition> known) {
+    AnalysisState.Waiting state(Optional<Condition> known, Set<String> doubted) {
         Condition now = known.orElse(Condition.SOUND);
-        boolean blocked = now.compareTo(Condition.BLOCKED) >= 0;
-        return new AnalysisState.Waiting(passedUntil, blocked, now.compareTo(best) > 0 && (blocked || asked),
-                stoodByUntil);
+        return new AnalysisState.Waiting(passedUntil, now != Condition.SOUND,
+                now.compareTo(best) > 0 || (asked && !doubtedBefore.containsAll(doubted)), stoodByUntil);
     }
 }

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The later steps of a region that goes on without a result. */
 class GoingOnTest extends UsersStory {
@@ -113,16 +115,19 @@ class GoingOnTest extends UsersStory {
         world.until("promoted", () -> world.serves(AP, V2));
     }
 
-    @Test
-    void a_metric_that_began_to_look_worse_after_the_question_is_not_waived_with_it() {
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.3})
+    void a_metric_that_began_to_look_worse_after_the_question_is_not_waived_with_it(double turnedAway) {
         policy(QUARTER, TOO_MANY, "{name: accuracy, kind: rate, bad: decrease, rollbackBeyond: {relative: 0.5},"
                 + " promoteWithin: {absolute: 0.02}, labelWindow: 3s}");
-        users.perTick = 1;
+        users.perTick = 2;
+        users.turnedAway = turnedAway;
         RolloutId id = world.rollout(V2, AP);
         world.until("a person is asked", () -> world.state(id) == Rollout.State.PAUSED);
+        users.turnedAway = 0;
         users.perTick = 30;
         world.station(AP).accuracy.put(V2, 0.7);
-        world.until("the reason names it", () -> world.rollout(id).why().contains("looks worse"));
+        world.until("the reason names it", () -> world.rollout(id).why().contains("setback"));
 
         world.resumeWithoutEvidence(id);
         world.passes(2_000);
