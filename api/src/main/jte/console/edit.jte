@@ -23,7 +23,7 @@
 <label>New name <input name="to" value="${name}" required autofocus aria-describedby="effect"></label>
 <p class="note" id="effect">Programs and links that use the present name stop working.@if(page.version().isEmpty() && page.model().title().isPresent()) So do MLflow's clients that use "${page.model().title().get()}".@endif Rollouts and audit entries stay under it. If the model has had a rollout, this cannot be undone.@if(!aliases.isEmpty()) These aliases follow: ${aliases}.@endif</p>
 @else
-<div id="loss" data-loss="${page.loss()}">This deletes ${name}@if(page.versions() > 0) and its ${page.versions() == 1 ? "version" : page.versions() + " versions"}@endif, and cannot be undone.@if(!aliases.isEmpty()) These aliases are deleted too: ${aliases}.@endif@if(page.mlflowStage().isPresent()) MLflow's clients may load it by the stage ${page.mlflowStage().get()}.@endif Rollouts and audit entries stay.</div>
+<div id="loss" data-loss="${page.loss()}">This deletes ${name}@if(page.versions() > 0) and its ${page.versions() == 1 ? "version" : page.versions() + " versions"}@endif, and cannot be undone.@if(!aliases.isEmpty()) These aliases are deleted too: ${aliases}.@endif@if(page.mlflowStage().isPresent()) MLflow's clients may load it by the stage ${page.mlflowStage().get()}.@endif Rollouts and audit entries stay.@if(page.version().isPresent()) If the model has had a rollout, no other version can take this name.@endif</div>
 <label>Why <input name="reason" maxlength="400"></label>
 <label>Type ${name} to confirm <input name="confirmed" required></label>
 @endif

@@ -186,7 +186,7 @@ public final class FeatureLevel {
     /** From this level on, a step that is blocked after its pass has to pass again, a silent region takes no further step, and frozen rollouts may queue. */
     public static final int SETBACKS = 35;
 
-    /** From this level on, a rollout takes no place among the running ones for a step in a region that had its version before, a request may wait for approval beside a frozen monitoring, and a signal outdates a question. */
+    /** From this level on, a rollout takes no place among the running ones for a step in a region that had its version before, a request may wait for approval beside a frozen monitoring, a signal outdates a question, and a version whose quarantine holds for a segment's copy is not deleted. */
     public static final int IDLE_STEPS = 36;
 
     private static final int OF_BUILD = Math.max(IDLE_STEPS, CommandRules.newest(Command.class));

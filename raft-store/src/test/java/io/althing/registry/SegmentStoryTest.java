@@ -148,6 +148,19 @@ class SegmentStoryTest {
     }
 
     @Test
+    void a_version_is_not_deleted_while_its_quarantine_holds_for_a_copy() {
+        town.live(V2);
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        town.confirmAll();
+        town.live(V3);
+        var deletion = new CatalogCommand.DeleteVersion(DIGITS, V2, "tidy");
+        assertThat(refusal(deletion)).contains("its quarantine also holds for digits.pro v2");
+
+        town.does(OPERATOR, new CatalogCommand.DeleteVersion(new ModelName("digits.pro"), V2, "tidy"));
+        town.does(OPERATOR, deletion);
+    }
+
+    @Test
     void rolled_back_files_come_to_a_segment_neither_by_its_rollback_nor_by_a_waiting_rollout() {
         town.live(V2);
         pro.live(V2).live(V3);

@@ -6,6 +6,7 @@ import io.althing.registry.AliasName;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Freeze;
 import io.althing.registry.ModelName;
 import io.althing.registry.Outcome;
@@ -13,6 +14,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Tag;
@@ -38,7 +40,22 @@ public final class Removals {
                 .or(() -> aliases(context.state(), command.model(), command.version()).stream()
                         .flatMap(alias -> GovernedAlias.refusal(context.state(), command.model(), alias).stream())
                         .findFirst())
+                .or(() -> context.follows(FeatureLevel.IDLE_STEPS)
+                        ? keepsQuarantine(context.state(), command)
+                        : Optional.empty())
                 .orElseGet(story::accepted);
+    }
+
+    /** A segment's copy has its quarantine from the main model's version, and would lose it. */
+    private static Optional<Outcome> keepsQuarantine(RegistryState state, CatalogCommand.DeleteVersion command) {
+        return state.get(Table.VERSIONS, Table.key(command.model(), command.version()))
+                .filter(version -> version.quarantine().isPresent())
+                .flatMap(version -> Segment.of(state, command.model()).stream()
+                        .flatMap(segment -> state.all(Table.VERSIONS, segment.servedBy() + "/").stream())
+                        .filter(copy -> copy.quarantine().isEmpty() && Segments.sameFiles(version, copy)).findFirst())
+                .map(copy -> DecisionContext.notNow("in-use", command.model() + " " + command.version()
+                        + " cannot be deleted: its quarantine also holds for " + copy.model() + " " + copy.version()
+                        + ", which has its files; delete that version first"));
     }
 
     static Outcome rename(DecisionContext context, CatalogCommand.RenameVersion command) {
