@@ -183,6 +183,7 @@ let pressed;
 let pressedBy;
 let sent = {};
 let shownEnds;
+let lastPreview;
 
 // The page may have stood still, behind another dialog or in a hidden tab. Other buttons check that when they are confirmed.
 async function renewPreview({post, body}, request) {
@@ -192,6 +193,7 @@ async function renewPreview({post, body}, request) {
   const now = page.querySelector(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`)?.dataset.what;
   const what = dialog.querySelector('#ask-what');
   // another version than the reader has seen needs a question, which the confirmation asks
+  lastPreview = now;
   if (named(now) && named(now) !== named(what.textContent)) return;
   if (now !== what.textContent) offerVersions({what: now});
   what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
@@ -201,6 +203,7 @@ function ask(button, reason = '') {
   pressed = button;
   pressedBy = document.querySelector('.who').textContent;
   sent = {};
+  lastPreview = undefined;
   renewPreview(button.dataset, sent);
   dialog.querySelector('#ask-title').textContent = button.textContent;
   dialog.querySelector('#ask-what').textContent = button.dataset.what ?? '';
@@ -354,7 +357,8 @@ const named = words => words?.match(/As of now that is (\S+):/)?.[1];
 async function unseenVersion({dataset: {post, body}}) {
   if (!post.endsWith('/rollback') || JSON.parse(body).version) return undefined;
   const shown = named(dialog.querySelector('#ask-what').textContent);
-  const now = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, 1000))?.what;
+  const now = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, 1000))?.what ?? lastPreview;
+  lastPreview = now;
   return named(now) && named(now) !== shown ? `By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}` : undefined;
 }
 

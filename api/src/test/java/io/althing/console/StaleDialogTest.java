@@ -26,6 +26,28 @@ class StaleDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
+    void a_newer_version_that_the_dialog_has_heard_of_is_named_although_the_node_is_slow_by_now() throws Exception {
+        Moves.replace(region, Town.V2, Town.EU);
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        Moves.register(region, Town.V3);
+        Moves.rollOut(region, Town.V3, "[\"eu-west\"]", Town.EU, 0);
+        browser.value("""
+                const plain = fetch, parse = DOMParser.prototype.parseFromString;
+                let pages = 0;
+                window.fetch = (to, how) => how.cache && pages++ ? Promise.reject() : plain(to, how);
+                DOMParser.prototype.parseFromString = function (text, type) {
+                  window.heard ||= text.includes('ask-what') && text.includes('that is v3');
+                  return parse.call(this, text, type);
+                };
+                document.querySelector('[data-post$="/rollback"]').click()""");
+        browser.await("window.heard");
+        browser.type("#ask-words", "harm");
+        confirmUntil(ANSWERED + " || ask.innerText.includes('is rolled back')");
+
+        assertThat(browser.text()).contains("By now this takes back v3, not v2");
+    }
+
+    @Test
     void an_operator_of_one_region_is_offered_only_its_versions() throws Exception {
         region.as(Town.ADMIN).put("/v1/tokens/" + Sha256.of("secret"),
                 "{\"holder\": \"eve\", \"roles\": [\"operator\"], \"regions\": [\"eu-west\"]}");
