@@ -89,7 +89,7 @@ def _part(part: Json, whole: Json) -> RegionPart:
     wait = whole["waits"].get(part["region"], {})
     why = wait.get("detail", "")
     if part["phase"] == "rolled-back":
-        why = part["why"]
+        why = f"{why}; {part['why']}" if wait.get("rule") == "unconfirmed" else part["why"]
     elif part["phase"] == "promoted" and wait.get("rule") not in ("unconfirmed", "open-rollback-vote"):
         why = ""
     bandit, copies = (part["region"] in whole.get(field, []) for field in ("bandits", "mirrors"))

@@ -23,7 +23,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import althing
-from althing import _client, _errors, _examples, _files, _labels, _values
+from althing import _client, _errors, _examples, _files, _labels, _records, _values
 
 HOME = Path(os.environ["ALTHING_TARGET"]).parent
 ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
@@ -261,6 +261,11 @@ class ClientTest(unittest.TestCase):
         told = []
         self.assertRaises(althing.RolloutFailed, self.client_of(self.proxy(LosesQuorum)).watch, "R", progress=told.append)
         self.assertIn("  us-east: canary with copies of 5 %", told)
+
+    def test_a_region_that_has_not_confirmed_its_rollback_says_so(self):
+        part = {"region": "us", "phase": "rolled-back", "why": "harm", "weightBasisPoints": 0}
+        whole = {"waits": {"us": {"rule": "unconfirmed", "detail": "us may still serve it"}}}
+        self.assertEqual("us may still serve it; harm", _records._part(part, whole).why)
 
     def test_a_large_file_is_sent_to_a_node_once(self):
         file = _files.File("weights", "other", os.urandom(1 << 20))

@@ -35,7 +35,8 @@ final class FreezeEnd {
 
     /** @throws UserError if the text is no time */
     static Instant read(String text, ZonedDateTime now) {
-        String said = text.strip().toLowerCase(Locale.ROOT);
+        String said = text.strip().toLowerCase(Locale.ROOT).replaceFirst("^(mon|tue|wed|thu|fri|sat|sun) (?=[0-9]{4}-)",
+                "");
         Matcher length = LENGTH.matcher(said);
         Matcher named = DAY_AND_TIME.matcher(said);
         try {

@@ -19,6 +19,8 @@ final class LongWaits {
     private static final Set<String> ANNOUNCED = Set.of("finished-here", "not-running", "approval");
     /** Most other waits end sooner, and are not worth a line then. */
     private static final Duration LASTING = Duration.ofSeconds(15);
+    /** The event of a pause offers an abort without this. */
+    private static final String COST_OF_ABORT = "An abort also undoes";
     private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
     private final LongSupplier nanoClock;
@@ -44,6 +46,8 @@ final class LongWaits {
             if (RULES.contains(rule) || detail.startsWith(region + " is frozen ")
                     || (!ANNOUNCED.contains(rule) && now - all.get(key) >= LASTING.toNanos())) {
                 lines.put(key, detail);
+            } else if (rule.equals("not-running") && detail.contains(COST_OF_ABORT)) {
+                lines.put(key, detail.substring(detail.indexOf(COST_OF_ABORT)));
             }
         });
         firstSeen = all;

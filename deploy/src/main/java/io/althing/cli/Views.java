@@ -88,7 +88,8 @@ final class Views {
             JsonNode wait = json.path("waits").path(text(p, "region"));
             String why = switch (text(p, "phase")) {
                 case "promoted" -> AFTER_PROMOTION.contains(text(wait, "rule")) ? text(wait, "detail") : "";
-                case "rolled-back" -> text(p, "why");
+                case "rolled-back" ->
+                    (text(wait, "rule").equals("unconfirmed") ? text(wait, "detail") + "; " : "") + text(p, "why");
                 default -> text(wait, "detail").replace(state + ": " + reason, state);
             };
             table.row(text(p, "region"), text(p, "phase"), shares.text(p),

@@ -35,6 +35,12 @@ class LongWaitsTest {
     }
 
     @Test
+    void of_a_pause_only_the_cost_of_an_abort_is_told() {
+        assertThat(told(0, "not-running", "paused; abort ID. An abort also undoes the promotion in ap"))
+                .containsExactly("An abort also undoes the promotion in ap");
+    }
+
+    @Test
     void a_second_wait_of_the_same_kind_is_told_and_a_countdown_is_not() {
         assertThat(told(0, "person", "waits")).hasSize(1);
         assertThat(told(2, "person", "waits")).hasSize(1);

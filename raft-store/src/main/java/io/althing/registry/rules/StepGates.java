@@ -65,8 +65,20 @@ public final class StepGates {
     public static Optional<Wait> told(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
                 .flatMap(place -> Freezes.beside(state, place, wait, now.time())
-                        .or(() -> Questions.failing(state, place, wait)).or(() -> withoutPass(state, place, wait)))
+                        .or(() -> Questions.failing(state, place, wait)).or(() -> withoutPass(state, place, wait))
+                        .or(() -> lingering(state, place, wait)))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
+    }
+
+    /** A rollout that has stopped still waits for a region that may serve its version against its target. */
+    private static Optional<Wait> lingering(RegistryState state, RolloutSteps.Place place, Wait wait) {
+        Rollout rollout = place.rollout();
+        return state.get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
+                .filter(target -> wait.rule().equals("not-running")
+                        && place.part().phase() == RegionRollout.Phase.ROLLED_BACK
+                        && Regions.lingering(state, target).contains(rollout.version()))
+                .flatMap(target -> wait("unconfirmed", target.region() + " has not confirmed yet that it rolled "
+                        + rollout.version() + " back, and may still serve it"));
     }
 
     /** A person's word alone does not move a region whose step has not passed, and a standby may be what holds that up. */

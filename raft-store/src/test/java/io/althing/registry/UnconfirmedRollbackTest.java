@@ -1,0 +1,32 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.rules.StepGates;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What people are told of a region that has not heard of a rollback. */
+class UnconfirmedRollbackTest {
+    private final Town town = Town.serving();
+
+    private String told(RolloutId id, Region region) {
+        return StepGates.told(town.state(), id, region, StepGates.clock(town.state(), Town.NOON)).orElseThrow()
+                .detail();
+    }
+
+    @Test
+    void the_rollout_waits_for_it_until_it_confirms() {
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(V2)));
+
+        assertThat(told(id, AP)).contains("ap-south has not confirmed yet", "may still serve");
+        assertThat(told(id, Town.EU)).as("it never had the version").doesNotContain("may still serve");
+        town.confirm(AP);
+        assertThat(told(id, AP)).doesNotContain("may still serve");
+    }
+}
