@@ -60,7 +60,7 @@ final class VersionCommands {
     /** What a registration says beside the file. */
     static final class About {
         @Spec(Spec.Target.MIXEE)
-        private CommandSpec command;
+        private CommandSpec command = CommandSpec.create();
 
         @Option(names = "--io-schema", paramLabel = "FILE", description = "JSON: {\"inputs\": [{\"name\", \"datatype\", \"shape\"}], \"outputs\": […]}; left out, what the model's file says")
         private Optional<Path> schema = Optional.empty();
