@@ -115,7 +115,7 @@ final class Mutants {
                         calls("step", method(RegionRollout.class, "passed"),
                                 planted("allPassed", RegionRollout.class))),
                 mutant("promotes-without-evidence", "100 % needs no evidence that harm is small", RULES + "StepGates",
-                        calls("step", method(RegionRollout.class, "promotable"),
+                        calls("lacksProof", method(RegionRollout.class, "promotable"),
                                 planted("surely", RegionRollout.class))),
                 mutant("approves-its-own", "who asked for a rollout may approve it", RULES + "Approvals",
                         calls("approved", method(Rollout.class, "requesters"), planted("nobody", Rollout.class))),
