@@ -31,6 +31,7 @@ final class FuzzRun {
     private static final double STORED = 0.02;
     /** So many commands are enough for everybody to come to rest. */
     private static final int PATIENCE = 3_000;
+    private static final int COMMANDS_A_TICK = 4;
     private static final int CROWDED = 3_500;
     private static final int MODELS_IN_A_CROWD = 150;
     private static final NodeId NODE = new NodeId("node-ap-south");
@@ -112,8 +113,8 @@ final class FuzzRun {
         if (weeks) {
             var story = new Weeks(dice.of("weeks"));
             for (int i = 0; i < LONG; i++) {
-                now = now.plus(dice.chance(0.002) ? Duration.ofHours(dice.below(100)) : pace);
-                send(replicas, signed(story.next(replicas.state())));
+                now = now.plusSeconds(dice.chance(0.002) ? 3600L * dice.below(100) : 0);
+                sendPromptly(replicas, story.next(replicas.state()));
             }
             tidy(replicas, story::next);
             settle(replicas, story);
@@ -225,11 +226,17 @@ final class FuzzRun {
         int left = PATIENCE;
         while (left-- > 0 && (next.filter(ask -> !(ask.command() instanceof Command.Tick)).isPresent()
                 || Rest.restless(replicas.state()).isPresent())) {
-            now = now.plus(pace);
-            send(replicas, signed(next.orElseGet(FuzzStory::tick)));
+            sendPromptly(replicas, next.orElseGet(FuzzStory::tick));
             next = story.wanted(replicas.state());
         }
         Rest.broken(replicas.state()).ifPresent(what -> found(Rest.NAME, what, before));
+    }
+
+    /** Time passes with ticks alone. If every command took its time, a heartbeat would be overdue before the step that waits for it. */
+    private void sendPromptly(Judge replicas, Ask ask) {
+        now = now.plus(
+                ask.command() instanceof Command.Tick ? pace.multipliedBy(COMMANDS_A_TICK) : Duration.ofMillis(1));
+        send(replicas, signed(ask));
     }
 
     private void found(String promise, String what) {

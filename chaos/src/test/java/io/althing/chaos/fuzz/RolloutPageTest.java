@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.chaos.sim.time.SimClock;
 import io.althing.registry.Applied;
+import io.althing.registry.Command;
 import io.althing.registry.MapState;
 import io.althing.registry.NodeId;
 import io.althing.registry.Outcome;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class RolloutPageTest {
     private static final Path PAGE = Path.of("..", "docs", "ROLLOUTS.md");
-    private static final int LIVES = 60;
+    private static final int LIVES = 240;
     private static final int COMMANDS = 1_000;
     private static final List<String> STORIES = List.of("RolloutStoryTest", "RollbackStoryTest",
             "RollbackVoteStoryTest", "RegionPolicyStoryTest", "MonitoringStoryTest", "WaitingStoryTest",
@@ -87,11 +88,12 @@ class RolloutPageTest {
         var seals = new Seals();
         var registry = new Registry(seals);
         var state = new MapState();
+        Instant now = SimClock.BEGINNING;
         for (int i = 1; i <= COMMANDS; i++) {
             Ask ask = story.next(state);
             var proposal = new Proposal("r" + i, ask.actor(), new NodeId("node"), ask.revision(),
                     seals.signed(ask.command()));
-            Instant now = SimClock.BEGINNING.plusSeconds(20L * i);
+            now = ask.command() instanceof Command.Tick ? now.plusSeconds(80) : now.plusMillis(1);
             Registry.Decision verdict = registry.apply(state, proposal, new Applied(i, now, now));
             state.take(verdict.delta());
             if (verdict.outcome() instanceof Outcome.Accepted accepted) {
