@@ -57,11 +57,12 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
 
     /** What the region waits for. The reason of a pause is long, and the same for all regions. */
     public String waits(Part part) {
-        return parts.stream()
-                .filter(any -> rollout.state() == Rollout.State.PAUSED
-                        && part.waits().contains("the rollout is paused: " + rollout.why()))
-                .filter(other -> other.waits().equals(part.waits())).findFirst().filter(first -> !first.equals(part))
-                .map(first -> "paused, like " + first.region()).orElse(part.waits());
+        int pause = rollout.state() == Rollout.State.PAUSED
+                ? part.waits().indexOf("the rollout is paused: " + rollout.why())
+                : -1;
+        return parts.stream().filter(other -> pause >= 0 && other.waits().endsWith(part.waits().substring(pause)))
+                .findFirst().filter(first -> !first.equals(part))
+                .map(first -> part.waits().substring(0, pause) + "paused, like " + first.region()).orElse(part.waits());
     }
 
     private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {

@@ -43,8 +43,8 @@ final class LongWaits {
             String detail = Views.text(wait, "detail");
             String key = region + " " + steps.get(region) + " " + COUNTDOWN.matcher(detail).replaceAll("");
             all.put(key, firstSeen.getOrDefault(key, now));
-            if (RULES.contains(rule) || detail.startsWith(region + " is frozen ")
-                    || (!ANNOUNCED.contains(rule) && now - all.get(key) >= LASTING.toNanos())) {
+            if (!ANNOUNCED.contains(rule) && (RULES.contains(rule) || detail.startsWith(region + " is frozen ")
+                    || now - all.get(key) >= LASTING.toNanos())) {
                 lines.put(key, detail);
             } else if (rule.equals("not-running") && detail.contains(COST_OF_ABORT)) {
                 lines.put(key, detail.substring(detail.indexOf(COST_OF_ABORT)));

@@ -189,7 +189,10 @@ public final class FeatureLevel {
     /** From this level on, a rollout takes no place among the running ones for a step in a region that had its version before, a request may wait for approval beside a frozen monitoring, a signal outdates a question, and a version whose quarantine holds for a segment's copy is not deleted. */
     public static final int IDLE_STEPS = 36;
 
-    private static final int OF_BUILD = Math.max(IDLE_STEPS, CommandRules.newest(Command.class));
+    /** From this level on, a freeze does not keep the question of an earlier step open for a waiver. */
+    public static final int SETTLED_QUESTIONS = 37;
+
+    private static final int OF_BUILD = Math.max(SETTLED_QUESTIONS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -9,6 +9,7 @@ import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.rules.Silence;
+import io.althing.registry.rules.Questions;
 import io.althing.registry.rules.StepGates;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -230,6 +231,34 @@ class FreezeStoryTest {
         town.confirm(AP);
 
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void a_freeze_is_named_beside_a_pause() {
+        RolloutId id = town.rollout(V2, AP);
+        town.does(OPERATOR, new Command.PauseRollout(id, "lunch"));
+        frozen(List.of());
+
+        assertThat(
+                StepGates.told(town.state(), id, AP, StepGates.clock(town.state(), Town.NOON)).orElseThrow().detail())
+                .contains("frozen until", "althing rollout resume");
+    }
+
+    @Test
+    void a_freeze_does_not_open_the_question_of_an_earlier_step_for_a_waiver() {
+        RolloutId id = town.rollout(V2, AP);
+        town.advance(id, AP);
+        town.confirmAll();
+        town.does(Town.agent(AP), new Command.ReportFinding(id, AP, Finding.INCONCLUSIVE, "few", Town.signed(AP)));
+        town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        town.passes(Papers.regionPolicy(AP).analysis().maxDurationMillis());
+        town.passed(id, AP, true);
+        town.heartbeat(AP);
+        town.advance(id, AP);
+        frozen(List.of());
+        town.does(OPERATOR, new Command.PauseRollout(id, "for another region"));
+
+        assertThat(Questions.waivable(town.state(), town.rollout(id), Town.NOON)).isEmpty();
     }
 
     @Test

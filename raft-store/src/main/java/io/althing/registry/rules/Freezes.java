@@ -189,6 +189,10 @@ final class Freezes {
                     .map(silent -> new StepGates.Wait(wait.rule(), words(state, rollout, part, freeze) + ". "
                             + (part.compares() ? "" : silent + ". ") + wait.detail())));
         }
+        if (rollout.state() == Rollout.State.PAUSED || rollout.state() == Rollout.State.AWAITING_APPROVAL) {
+            return wait(state, rollout, part, at)
+                    .map(frozen -> new StepGates.Wait(wait.rule(), frozen.detail() + ". Also, " + wait.detail()));
+        }
         return wait(state, rollout, part, at).filter(frozen -> wait.rule().equals("validation"))
                 .map(frozen -> new StepGates.Wait(frozen.rule(), frozen.detail() + ". " + wait.detail()));
     }

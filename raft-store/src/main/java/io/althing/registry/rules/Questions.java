@@ -96,12 +96,20 @@ public final class Questions {
 
     /** An answer to one region's question is not meant for another that is still measuring. */
     private static List<RolloutSteps.Place> addressed(RegistryState state, Rollout rollout, Instant at) {
-        List<RolloutSteps.Place> places = undecided(state, rollout, at).toList();
+        List<RolloutSteps.Place> places = undecided(state, rollout, at).filter(place -> !settled(state, place.part()))
+                .toList();
         List<RolloutSteps.Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
         return asking.isEmpty()
                 && (FeatureLevel.agreed(state) < FeatureLevel.QUESTIONS || RolloutSteps.pausedByPersonAlone(rollout))
                         ? places
                         : asking;
+    }
+
+    /** Whether only a freeze keeps the question of an earlier step. */
+    private static boolean settled(RegistryState state, RegionRollout part) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.SETTLED_QUESTIONS
+                && of(state, part).filter(question -> question.step() < part.step()).flatMap(Question::measuresUntil)
+                        .filter(until -> until <= Silence.now(state)).isPresent();
     }
 
     /** A region whose question a setback has outdated gets no more time, and so asks again. */
