@@ -15,14 +15,16 @@ import java.util.Optional;
 /**
  * The form for a new version of a model.
  *
+ * @param created when the model was made, in epoch milliseconds; another model may take its name
  * @param served the newest version that a region has as its stable one, or monitors, else the main model's; only a version with compatible inputs and outputs can follow it
  */
-public record RegisterPage(PageLayout layout, ModelName model, Optional<ModelVersion> served) {
+public record RegisterPage(PageLayout layout, ModelName model, long created, Optional<ModelVersion> served) {
     private static final RecordJson JSON = new RecordJson();
 
     static Optional<RegisterPage> of(RegistryState state, ModelName name, PageLayout layout) {
-        return state.get(Table.MODELS, name.value()).map(model -> new RegisterPage(layout.about(state, name), name,
-                served(state, name).or(() -> served(state, Segment.mainModel(state, name)))));
+        return state.get(Table.MODELS, name.value())
+                .map(model -> new RegisterPage(layout.about(state, name), name, model.createdAt().toEpochMilli(),
+                        served(state, name).or(() -> served(state, Segment.mainModel(state, name)))));
     }
 
     private static Optional<ModelVersion> served(RegistryState state, ModelName name) {

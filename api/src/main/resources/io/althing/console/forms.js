@@ -24,6 +24,12 @@ async function ask(method, path, body, headers) {
   return {status: answer?.status, said: await answer?.json().catch(() => undefined)};
 }
 
+// The page as the node makes it now; an empty one without an answer.
+async function pageNow() {
+  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(15_000)}).then(answer => answer.text()).catch(() => '');
+  return new DOMParser().parseFromString(page, 'text/html');
+}
+
 let unsettled = {};
 
 // The same again after no answer is the same request, with its first condition, and takes effect once.
@@ -197,8 +203,9 @@ async function requireExamples(file) {
 
 async function newVersion() {
   const program = import(form.dataset.program);
-  const {model, served} = form.dataset;
-  const registered = served && JSON.parse(form.dataset.schema);
+  const {model, created} = form.dataset;
+  let {served} = form.dataset;
+  let registered = served && JSON.parse(form.dataset.schema);
   const note = form.querySelector('#schema-note');
   const isOnnx = () => field('format').toLowerCase() === 'onnx';
   const sent = new Set();
@@ -256,12 +263,32 @@ async function newVersion() {
     return {name, format, digest, size: file.size};
   }
 
+  // The form may have been open for long. What cannot be asked now is left to the registration.
+  async function catchUp() {
+    const now = (await pageNow()).querySelector('#register')?.dataset;
+    if (!now) return;
+    if (now.created !== created) throw new Error(`Another model has taken the name ${model} since you opened the page. Nothing was registered; to register it there, reload the page`);
+    const same = now.schema === form.dataset.schema;
+    served = now.served;
+    registered = served && JSON.parse(form.dataset.schema = now.schema);
+    if (!same) read();
+  }
+
+  // Reading a large file takes minutes.
+  async function requireSizes() {
+    const most = (await ask('GET', `/v1/artifacts/${'0'.repeat(64)}/upload`)).said?.maxBytes;
+    const large = [...form.elements.files.files].find(file => file.size > most);
+    if (large) throw new Error(`${large.name} has ${large.size} bytes, and this node takes at most ${most}. Make the file smaller, or raise artifacts.maxBytes in node.json`);
+  }
+
   form.elements.files.addEventListener('change', read);
   // choosing the same path again counts as cancel, although the file may be a new export
   form.elements.files.addEventListener('cancel', read);
   form.elements.format.addEventListener('change', read);
   onSubmit(async () => {
-    if (reading) {
+    const unread = reading;
+    if (!unsettled.open) await catchUp();
+    if (unread || reading) {
       await reading;
       if (note.className === 'doubtful') throw new Error(`${note.textContent} ${AGAIN} to register it all the same`);
     }
@@ -282,6 +309,7 @@ async function newVersion() {
     const known = unsettled.key ? {} : await ask('GET', `/v1/models/${model}/versions/${encodeURIComponent(version)}?consistency=local`);
     if (known.status === 200) throw new Error(`${model} has a version ${version} already, and versions do not change; choose another name`);
     if (known.status >= 400 && known.status < 500 && known.status !== 404) throw refusal(known.status, known.said);
+    await requireSizes();
     try {
       const artifacts = [];
       for (const each of form.elements.files.files) artifacts.push(await store(each, each.name, field('format')));
@@ -297,12 +325,6 @@ async function newVersion() {
 // ---- editing, renaming and deleting ----
 
 const asShown = () => ({'If-Match': `"${form.dataset.revision}"`});
-
-// The page as the node makes it now; an empty one without an answer.
-async function pageNow() {
-  const page = await fetch(location.href, {cache: 'no-store', signal: AbortSignal.timeout(15_000)}).then(answer => answer.text()).catch(() => '');
-  return new DOMParser().parseFromString(page, 'text/html');
-}
 
 // Sends only what was changed, so that the rest keeps its exact text and others' changes of it.
 function edit() {

@@ -144,6 +144,21 @@ class RegisterFormTest {
         }
     }
 
+    @Test
+    void a_file_that_is_too_large_is_not_read_and_a_namesake_gets_no_version(@TempDir Path data, @TempDir Path profile)
+            throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            fillIn(region, browser, data);
+            browser.choose("[name=files]", Files.write(data.resolve("large.pkl"), new byte[(1 << 20) + 1]));
+            assertThat(tried(browser)).contains("large.pkl has 1048577 bytes", "artifacts.maxBytes");
+
+            region.as(Town.OPERATOR).post("/v1/models/echo/rename", "{\"to\": \"former\"}");
+            region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"echo\"}");
+            assertThat(tried(browser)).contains("Another model has taken the name echo");
+        }
+    }
+
     /** With a parent that the node refuses after the upload. Returns the model's file. */
     private static Path fillIn(TestRegion region, Chromium browser, Path folder) throws Exception {
         String page = "/console/models/echo/register";
