@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -91,13 +90,19 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
                             && state.get(Table.REGIONS, other.region().value()).filter(RegionRecord::absent).isEmpty())
                     .flatMap(other -> Stream.concat(objections(other, policy.with(List.of()), ""),
                             policy.forModels().stream().flatMap(its -> objections(other, its, " to the policy for "
-                                    + Stream.concat(its.selector().models().stream(), its.selector().tags().stream())
-                                            .collect(Collectors.joining(", "))))));
+                                    + chosen(its.selector())))));
             return new PolicyCheck(faults(conflicts.stream().filter(own).toList(), text),
                     Stream.of(conflicts.stream().filter(own.negate()).map(Active::words), objections,
                             newDatasets(policy), read.doubts().stream()).flatMap(each -> each)
                             .distinct().toList(),
                     changes, Optional.empty(), proposed, revision(), text.digest());
+        }
+
+        private static String chosen(RegionPolicy.Selector selector) {
+            return (selector.models().equals(RegionPolicy.Selector.ALL.models())
+                    ? "models"
+                    : String.join(", ", selector.models()))
+                    + (selector.tags().isEmpty() ? "" : " tagged " + String.join(", ", selector.tags()));
         }
 
         private static Stream<String> objections(RegionPolicy other, RegionPolicy policy, String which) {
