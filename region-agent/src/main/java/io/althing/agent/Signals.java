@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What hints at harm before the evidence suffices: each hint with its figures, for the policy to react to. */
 final class Signals {
@@ -96,15 +97,19 @@ final class Signals {
 
     /** The first metric that is worse than allowed even at the better end of its interval, for people. */
     static Optional<String> doubt(List<AgentStatus.Metric> metrics) {
-        return metrics.stream().filter(metric -> metric.rule().mode() != MetricRule.Mode.DRY_RUN).filter(Signals::worse)
-                .findFirst().map(metric -> MetricWords.difference(metric.rule(), metric.effect().get())
+        return gatingAndWorse(metrics).findFirst()
+                .map(metric -> MetricWords.difference(metric.rule(), metric.effect().get())
                         + " looks worse than allowed, and more users are needed to be sure");
     }
 
     /** The names of all such metrics. */
     static Set<String> doubted(List<AgentStatus.Metric> metrics) {
-        return metrics.stream().filter(metric -> metric.rule().mode() != MetricRule.Mode.DRY_RUN).filter(Signals::worse)
-                .map(metric -> metric.rule().name()).collect(Collectors.toSet());
+        return gatingAndWorse(metrics).map(metric -> metric.rule().name()).collect(Collectors.toSet());
+    }
+
+    private static Stream<AgentStatus.Metric> gatingAndWorse(List<AgentStatus.Metric> metrics) {
+        return metrics.stream().filter(metric -> metric.rule().mode() != MetricRule.Mode.DRY_RUN)
+                .filter(Signals::worse);
     }
 
     /** Whether such a metric has no {@code promoteWithin}, or lies beyond that too: what an earlier step proved need not hold under more load. */
