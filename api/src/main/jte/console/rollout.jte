@@ -38,7 +38,7 @@
 </section>
 @if(!page.figures().isEmpty())
 <section aria-labelledby="analyses"><h2 id="analyses">Analyses</h2>
-<p class="note">The share of users whom each version failed, by each metric. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. Below it is an approximate 95 % range, which allows for repeated checks. With few users or failures, the truth lies outside it more often. Verdicts use another test, so a step can pass while the range still exceeds its margin. That test gives each user a limited weight, so with few users its evidence lags behind even a large difference. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
+<p class="note">The share of users whom each version failed, by each metric. The difference compares the versions check by check, so that a change of the weight cannot distort it; it may therefore differ from that of the two totals. It is an average, so it hardly shows harm that began late. Below it is an approximate 95 % range, which allows for repeated checks. With few users or failures, the truth lies outside it more often. Verdicts use another test, so a step can pass while the range still exceeds its margin. That test gives each user a limited weight, so with few users its evidence lags behind even a large difference. When the evidence of harm crosses the dashed bound, the region rolls back by itself.</p>
 <div class="figures">
 @for(var figures : page.figures())
 <article><h3>${figures.region()} <small>${figures.verdict()}</small></h3><p class="waits">${figures.reason()}</p>

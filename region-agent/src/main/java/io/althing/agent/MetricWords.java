@@ -26,7 +26,8 @@ final class MetricWords {
     static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
                 .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)
-                        + (Signals.unsettled(metric) ? ", too few users to tell" : "")));
+                        + (Signals.unsettled(metric) ? ", too few users to tell" : "")
+                        + (Signals.diluted(metric) ? " on average, but the harm may have begun late" : "")));
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));

@@ -133,6 +133,12 @@ final class Signals {
                 && metric.effect().filter(effect -> loss(metric.rule(), effect.estimateValue()) > large).isPresent();
     }
 
+    /** Whether the metric has failed although its estimate is within the margin: the test follows the latest users more closely. */
+    static boolean diluted(AgentStatus.Metric metric) {
+        return metric.failed() && metric.effect()
+                .filter(effect -> loss(metric.rule(), effect.estimateValue()) <= allowed(metric)).isPresent();
+    }
+
     private static boolean beyond(AgentStatus.Metric metric, double loss) {
         return metric.effect().filter(effect -> loss(metric.rule(), surest(metric.rule(), effect)) > loss).isPresent();
     }

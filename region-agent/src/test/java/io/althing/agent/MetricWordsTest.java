@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.canary.ArmCounts;
 import io.althing.canary.Effect;
 import io.althing.canary.MetricCounts;
+import io.althing.registry.Boundary;
 import io.althing.registry.MetricRule;
 import java.math.BigDecimal;
 import java.util.List;
@@ -41,6 +42,20 @@ class MetricWordsTest {
                 .isEqualTo(words);
         assertThat(MetricWords.figures(Optional.empty(), List.of(failed), Optional.empty()))
                 .as("once its harm is proven").doesNotContain("too few");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300000, true", "30000000, false"})
+    void a_failed_metric_whose_average_is_within_its_margin_says_why_that_can_be(long estimate, boolean explained) {
+        var rule = new MetricRule("error_rate", MetricRule.Kind.RATE, Optional.empty(), MetricRule.Bad.INCREASE,
+                Optional.of(new Boundary.Absolute(new BigDecimal("0.005"))), Optional.empty(), Optional.empty(),
+                BigDecimal.ONE, Optional.empty(), MetricRule.Mode.MINOR);
+        var metric = new AgentStatus.Metric(rule,
+                new MetricCounts("error_rate", ArmCounts.rate(9000, 28), ArmCounts.rate(27000, 58)),
+                Optional.of(new Effect(estimate, -400_000, 2 * estimate)), true);
+
+        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty()).contains("begun late"))
+                .isEqualTo(explained);
     }
 
     @ParameterizedTest
