@@ -174,8 +174,11 @@ final class Hindrances {
      */
     Optional<StepWait.Condition> condition(Check.Totals totals, AnalysisState.AnalysisResult found,
             boolean unreported) {
-        if (health().compareTo(AnalysisState.Health.SUSPECTED) >= 0 || room.above(0.5) || excused.above(0.5)) {
+        if (health().compareTo(AnalysisState.Health.SUSPECTED) >= 0) {
             return Optional.of(StepWait.Condition.FAILING);
+        }
+        if (room.above(0.5) || excused.above(0.5)) {
+            return Optional.of(StepWait.Condition.SWAMPED);
         }
         if (room.many() || excused.many()) {
             return Optional.of(room.above(0.1) || excused.above(0.1)

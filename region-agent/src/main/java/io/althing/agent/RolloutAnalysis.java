@@ -310,12 +310,9 @@ final class RolloutAnalysis {
         Optional<Check.Totals> ofStep = last.filter(check -> current).map(Check::totals);
         Optional<Verdict.Rollback> back = last.map(Check::verdict).filter(Verdict.Rollback.class::isInstance)
                 .map(Verdict.Rollback.class::cast);
+        Optional<String> doubt = doubt(judged(true));
         return new AnalysisState(subject.model(), subject.rollout(), step, weight, time.since(), evidence, found,
-                lacking()
-                        .or(() -> result(true) == AnalysisState.AnalysisResult.DOUBTFUL
-                                ? Signals.doubt(differences())
-                                : Optional.empty())
-                        .map(why -> why + "; ").orElse("")
+                lacking().map(why -> why + "; ").orElse("") + doubt.map(why -> why + "; ").orElse("")
                         + last.map(check -> EvidenceReport.reason(check.verdict(), found)).orElse("no check yet")
                         + hindrances.lostValues(found),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
@@ -326,36 +323,39 @@ final class RolloutAnalysis {
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
-                waiting.state(condition(), Signals.doubted(differences())));
+                waiting.state(condition(), Signals.doubted(differences()), doubt.isPresent()));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */
     private AnalysisState.AnalysisResult result(boolean extended) {
-        AnalysisState.AnalysisResult found = last.map(this::result)
+        AnalysisState.AnalysisResult found = judged(extended);
+        if (!found.sound()) {
+            return found;
+        }
+        if (!current && (found != AnalysisState.AnalysisResult.PROMOTE || lacking().isPresent())) {
+            return AnalysisState.AnalysisResult.NONE;
+        }
+        return lacking().isPresent()
+                ? AnalysisState.AnalysisResult.PARTIAL
+                : doubt(found).isPresent() ? AnalysisState.AnalysisResult.DOUBTFUL : found;
+    }
+
+    private AnalysisState.AnalysisResult judged(boolean extended) {
+        boolean late = lasted.compareTo(analysis.settings().maxDuration()) >= 0;
+        return last.map(check -> EvidenceReport.result(check.verdict(), Signals.doubtsUnproven(differences()), late))
                 .map(seen -> extended && seen == AnalysisState.AnalysisResult.INCONCLUSIVE
                         ? AnalysisState.AnalysisResult.CONTINUE
                         : seen)
                 .orElse(AnalysisState.AnalysisResult.NONE);
-        return switch (found) {
-            case NONE, ROLLBACK, INVALID, PARTIAL, DOUBTFUL -> found;
-            case PROMOTE, CONTINUE, INCONCLUSIVE, NO_DATA -> {
-                if (!current && (found != AnalysisState.AnalysisResult.PROMOTE || lacking().isPresent())) {
-                    yield AnalysisState.AnalysisResult.NONE;
-                }
-                boolean lull = found == AnalysisState.AnalysisResult.NO_DATA && last.map(Check::totals)
-                        .filter(totals -> Math.min(totals.stepCanary(), totals.stepStable()) > 0).isPresent();
-                boolean waits = (found == AnalysisState.AnalysisResult.CONTINUE || lull)
-                        && Signals.doubt(differences()).isPresent();
-                yield lacking().isPresent()
-                        ? AnalysisState.AnalysisResult.PARTIAL
-                        : waits ? AnalysisState.AnalysisResult.DOUBTFUL : found;
-            }
-        };
     }
 
-    private AnalysisState.AnalysisResult result(Check check) {
-        boolean late = lasted.compareTo(analysis.settings().maxDuration()) >= 0;
-        return EvidenceReport.result(check.verdict(), Signals.doubtsUnproven(differences()), late);
+    /** The metric that holds the step up, for people. */
+    private Optional<String> doubt(AnalysisState.AnalysisResult found) {
+        boolean lull = found == AnalysisState.AnalysisResult.NO_DATA && last.map(Check::totals)
+                .filter(totals -> Math.min(totals.stepCanary(), totals.stepStable()) > 0).isPresent();
+        return current && (found == AnalysisState.AnalysisResult.CONTINUE || lull)
+                ? Signals.doubt(differences())
+                : Optional.empty();
     }
 
     /** Why nothing goes forward by what is known; empty if it may. */

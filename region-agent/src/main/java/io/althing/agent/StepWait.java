@@ -27,8 +27,14 @@ final class StepWait {
         SOUND, BLOCKED, OVERLOADED,
         /** It turns more than a tenth of its users away. */
         BADLY_OVERLOADED,
-        /** It fails for most of its users, or turns them away. */
-        FAILING
+        /** It turns most of them away. */
+        SWAMPED,
+        /** It fails for most of its users. */
+        FAILING;
+
+        boolean overloaded() {
+            return this == OVERLOADED || this == BADLY_OVERLOADED || this == SWAMPED;
+        }
     }
 
     /** @param lostPass whether the step lost its pass before the agent started */
@@ -62,9 +68,11 @@ final class StepWait {
         return lostPass;
     }
 
-    AnalysisState.Waiting state(Optional<Condition> known, Set<String> doubted) {
+    /** @param doubtful whether one of the doubted metrics would hold the step up */
+    AnalysisState.Waiting state(Optional<Condition> known, Set<String> doubted, boolean doubtful) {
         Condition now = known.orElse(Condition.SOUND);
-        return new AnalysisState.Waiting(passedUntil, now != Condition.SOUND,
-                now.compareTo(best) > 0 || (asked && !doubtedBefore.containsAll(doubted)), stoodByUntil);
+        boolean notAskedAbout = !doubtedBefore.containsAll(doubted) || (best == Condition.FAILING && now.overloaded());
+        return new AnalysisState.Waiting(passedUntil, now != Condition.SOUND, doubtful,
+                now.compareTo(best) > 0 || (asked && notAskedAbout), stoodByUntil);
     }
 }

@@ -68,7 +68,7 @@ final class AnalysisPlan {
     /** A step may wait for days after its pass or its question. A person's answer covers what blocked the step all that time. */
     private static List<AgentAction> setback(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean blocked = state.waiting().blocked()
-                || (state.early() == AnalysisState.AnalysisResult.DOUBTFUL && !letGo(part));
+                || (state.waiting().doubtful() && !letGo(part));
         boolean waived = letGo(part) && !promotes(part.policy());
         boolean news = (part.part().stepPassed() && !waived && blocked)
                 || (state.waiting().worsened() && (part.part().stepPassed() || part.waivable().isPresent()));

@@ -94,11 +94,13 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
      *
      * @param passedUntil how much of {@code stepLasted} was over when the step last had its pass
      * @param blocked whether the step could not pass now, for another cause than missing numbers
-     * @param worsened whether that is worse than at an earlier time of this wait
+     * @param doubtful whether a metric that looks worse than allowed would hold the step up, even if nothing else did
+     * @param worsened whether the canary is worse than at an earlier time of this wait
      * @param stoodByUntil how much of {@code stepLasted} was over when the agent last did not lead
      */
-    public record Waiting(Duration passedUntil, boolean blocked, boolean worsened, Duration stoodByUntil) {
-        public static final Waiting NONE = new Waiting(Duration.ZERO, false, false, Duration.ZERO);
+    public record Waiting(Duration passedUntil, boolean blocked, boolean doubtful, boolean worsened,
+            Duration stoodByUntil) {
+        public static final Waiting NONE = new Waiting(Duration.ZERO, false, false, false, Duration.ZERO);
     }
 
     /** Only an agent whose gateway splits the traffic knows that there were none. */

@@ -1,0 +1,80 @@
+package io.althing.agent;
+
+import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V2;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One trouble of a waiting canary hides no other. */
+class SecondTroubleTest extends UsersStory {
+    private static final String ANALYSIS = "interval: 1s, minSampleSize: 400, maxDuration: 30s";
+    private static final String LABELLED = "{name: accuracy, kind: rate, bad: decrease, rollbackBeyond: {relative: 0.5},"
+            + " promoteWithin: {absolute: 0.02}, labelWindow: 3s}";
+
+    SecondTroubleTest(@TempDir Path directory) {
+        super(directory);
+    }
+
+    @Test
+    void a_metric_that_looks_worse_takes_the_pass_back_while_prometheus_is_down() {
+        try (var prometheus = new ScrapedGateways()) {
+            users.prometheus = Optional.of(prometheus);
+            world.station(AP).restart();
+            users.perTick = 10;
+            policy(steps("{setWeight: 25}, {pause: {}}"), ANALYSIS, ERRORS + "," + LABELLED);
+            RolloutId id = world.rollout(V2, AP);
+            world.until("the proof", () -> world.part(id, AP).promotable());
+            prometheus.down = true;
+            world.passes(10_000);
+            assertThat(world.part(id, AP).stepPassed()).isTrue();
+
+            world.station(AP).accuracy.put(V2, 0.7);
+            world.until("the setback", () -> !world.part(id, AP).stepPassed());
+            assertThat(world.station(AP).status().analyses().getFirst().state().words()).contains("Prometheus",
+                    "looks worse than allowed");
+        }
+    }
+
+    private RolloutId asks() {
+        policy(QUARTER, ANALYSIS, LABELLED);
+        users.perTick = 20;
+        users.fallback = true;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        return id;
+    }
+
+    private void requireNoPassByAWaiver(RolloutId id) {
+        world.passes(20_000);
+        world.resumeWithoutEvidence(id);
+        world.passes(2_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+    }
+
+    @Test
+    void the_answer_to_an_overload_does_not_cover_a_breakdown() {
+        users.regulars = 3000;
+        users.turnedAway = 0.6;
+        RolloutId id = asks();
+        users.turnedAway = 0;
+        world.passes(60_000);
+        users.failing = 1;
+        requireNoPassByAWaiver(id);
+    }
+
+    @Test
+    void the_answer_to_a_breakdown_does_not_cover_an_overload() {
+        users.failing = 1;
+        RolloutId id = asks();
+        users.failing = 0;
+        world.passes(60_000);
+        users.turnedAway = 0.4;
+        requireNoPassByAWaiver(id);
+    }
+}
