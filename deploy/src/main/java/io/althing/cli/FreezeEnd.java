@@ -26,6 +26,7 @@ final class FreezeEnd {
     private static final Pattern LENGTH = Pattern.compile("([0-9]{1,6}) ?([smhd])");
     private static final Pattern DAY_AND_TIME = Pattern
             .compile("([a-z]+|[0-9]{4}-[0-9]{2}-[0-9]{2})?[ t]?([0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?)?");
+    private static final Pattern WEEKDAY_AND_DATE = Pattern.compile("([a-z]+) ([0-9]{4}-[0-9]{2}-[0-9]{2})");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm[:ss]", Locale.ROOT)
             .withResolverStyle(ResolverStyle.STRICT);
     /** A freeze that ended at midnight would let rollouts go on while nobody watches. */
@@ -35,11 +36,10 @@ final class FreezeEnd {
 
     /** @throws UserError if the text is no time */
     static Instant read(String text, ZonedDateTime now) {
-        String said = text.strip().toLowerCase(Locale.ROOT).replaceFirst("^(mon|tue|wed|thu|fri|sat|sun) (?=[0-9]{4}-)",
-                "");
-        Matcher length = LENGTH.matcher(said);
-        Matcher named = DAY_AND_TIME.matcher(said);
         try {
+            String said = withoutWeekday(text.strip().toLowerCase(Locale.ROOT));
+            Matcher length = LENGTH.matcher(said);
+            Matcher named = DAY_AND_TIME.matcher(said);
             // elsewhere a capital M is a month
             if (length.matches() && !text.contains("M")) {
                 return now.toInstant().truncatedTo(ChronoUnit.SECONDS)
@@ -48,12 +48,28 @@ final class FreezeEnd {
             return !said.isEmpty() && named.matches()
                     ? at(Optional.ofNullable(named.group(1)), Optional.ofNullable(named.group(2))
                             .map(time -> LocalTime.parse(time, CLOCK)).orElse(MORNING), now).toInstant()
-                    : OffsetDateTime.parse(said.toUpperCase(Locale.ROOT).replace(" UTC", "Z").replace(' ', 'T'))
+                    : OffsetDateTime
+                            .parse(said.toUpperCase(Locale.ROOT).replaceFirst(" (UTC|GMT)$", "Z")
+                                    .replaceFirst(" (UTC|GMT)", "").replace(' ', 'T'))
                             .toInstant();
         } catch (DateTimeException e) {
             throw UserError.usage("--until " + text + " is no time: write monday, 'monday 14:00', tomorrow, 18:00,"
                     + " 2026-01-31, 2026-01-31T12:00Z, or a length such as 90m, 12h or 3d");
         }
+    }
+
+    private static String withoutWeekday(String said) {
+        Matcher both = WEEKDAY_AND_DATE.matcher(said);
+        Optional<DayOfWeek> named = both.lookingAt() ? weekday(both.group(1)) : Optional.empty();
+        if (named.isEmpty()) {
+            return said;
+        }
+        DayOfWeek actual = LocalDate.parse(both.group(2)).getDayOfWeek();
+        if (actual != named.get()) {
+            throw UserError.usage("--until " + said + ": that date is a " + actual.name().toLowerCase(Locale.ROOT)
+                    + "; give the day or the date");
+        }
+        return said.substring(both.start(2));
     }
 
     private static Duration length(long count, String unit) {

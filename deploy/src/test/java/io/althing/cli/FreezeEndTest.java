@@ -21,10 +21,17 @@ class FreezeEndTest {
             "friday 18:00, 2026-03-27T17:00:00Z", "tomorrow, 2026-03-28T08:00:00Z", "6:15, 2026-03-28T05:15:00Z",
             "2026-04-01, 2026-04-01T07:00:00Z", "2026-04-01T10:00, 2026-04-01T08:00:00Z",
             "2026-04-01T10:00Z, 2026-04-01T10:00:00Z", "2026-04-01 10:00-05:00, 2026-04-01T15:00:00Z",
-            "Wed 2026-04-01 10:00:11 UTC, 2026-04-01T10:00:11Z", "90m, 2026-03-27T18:00:00Z",
+            "Wed 2026-04-01 10:00:11 UTC, 2026-04-01T10:00:11Z",
+            "Wed 2026-04-01 10:00:11 GMT+02:00, 2026-04-01T08:00:11Z",
+            "Wed 2026-04-01 10:00:11 GMT, 2026-04-01T10:00:11Z", "90m, 2026-03-27T18:00:00Z",
             "3d, 2026-03-30T16:30:00Z"})
     void the_end_is_read_in_the_callers_zone(String text, Instant end) {
         assertThat(FreezeEnd.read(text, FRIDAY)).isEqualTo(end);
+    }
+
+    @Test
+    void a_weekday_must_be_that_of_the_date() {
+        assertThatThrownBy(() -> FreezeEnd.read("mon 2026-04-03", FRIDAY)).hasMessageContaining("is a friday");
     }
 
     @ParameterizedTest
