@@ -31,8 +31,12 @@ final class LongWaits {
         this.nanoClock = nanoClock;
     }
 
-    /** A line for each one that has begun or changed since the rollout was last read. */
-    synchronized List<String> begun(JsonNode whole) {
+    /**
+     * A line for each one that has begun or changed since the rollout was last read.
+     *
+     * @param shownState the rollout's state in the output, which may lag behind the read
+     */
+    synchronized List<String> begun(JsonNode whole, String shownState) {
         Map<String, String> steps = new HashMap<>();
         whole.path("parts").forEach(part -> steps.put(Views.text(part, "region"), Views.text(part, "step")));
         Map<String, String> lines = new HashMap<>();
@@ -46,7 +50,7 @@ final class LongWaits {
             if (!ANNOUNCED.contains(rule) && (RULES.contains(rule) || detail.startsWith(region + " is frozen ")
                     || now - all.get(key) >= LASTING.toNanos())) {
                 lines.put(key, detail);
-            } else if (rule.equals("not-running") && detail.contains(COST_OF_ABORT)) {
+            } else if (rule.equals("not-running") && shownState.equals("paused") && detail.contains(COST_OF_ABORT)) {
                 lines.put(key, detail.substring(detail.indexOf(COST_OF_ABORT)));
             }
         });

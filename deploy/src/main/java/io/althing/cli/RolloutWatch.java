@@ -51,7 +51,7 @@ final class RolloutWatch {
     private int emptyStreams;
     private boolean shown;
     /** The rollout's state, as the output has it so far. */
-    private String shownState = "";
+    private volatile String shownState = "";
     /** The {@link System#nanoTime} until which regions may confirm a rollout that has succeeded. */
     private volatile OptionalLong confirmBy = OptionalLong.empty();
     /** The region to ask first, once another one was found cut off. */
@@ -65,7 +65,7 @@ final class RolloutWatch {
 
     RolloutWatch(ClusterOptions cluster, String rollout, Duration betweenReads) {
         this.betweenReads = betweenReads;
-        this.outage = new WatchOutage(cluster::progress, betweenReads.multipliedBy(OUTAGE));
+        this.outage = new WatchOutage(cluster::progress, betweenReads.multipliedBy(OUTAGE), cluster.asksOneRegion());
         this.cluster = cluster;
         this.rollout = rollout;
     }
@@ -97,7 +97,6 @@ final class RolloutWatch {
                 }
                 RolloutShares served = RolloutShares.read(client, now.json());
                 outage.answered(now.region());
-                List<String> begun = waits.begun(now.json());
                 if (shown && lastSeen.isEmpty() && !state.equals(shownState)) {
                     cluster.progress(GAP);
                 }
@@ -105,12 +104,13 @@ final class RolloutWatch {
                     now.json().path("parts").valueStream().filter(part -> part.path("step").asInt() < 0)
                             .forEach(part -> notBegun.add(Views.text(part, "region")));
                     showWhole(now, served);
-                    begun.stream()
+                    waits.begun(now.json(), shownState).stream()
                             .filter(wait -> wait.equals(LongWaits.RECOVERY) || (cluster.json() && ended.isEmpty()))
                             .forEach(cluster::progress);
                 } else {
                     // older events may follow
-                    begun.forEach(wait -> cluster.progress(Instant.now().truncatedTo(ChronoUnit.MILLIS) + "  " + wait));
+                    waits.begun(now.json(), shownState).forEach(
+                            wait -> cluster.progress(Instant.now().truncatedTo(ChronoUnit.MILLIS) + "  " + wait));
                 }
                 if (ended.isPresent()) {
                     if (monitoring && !cluster.json()) {
@@ -261,14 +261,15 @@ final class RolloutWatch {
 
     private static List<Object> position(JsonNode whole) {
         return List.of(Views.text(whole.path("rollout"), "state"), RolloutResult.ended(whole),
-                whole.path("parts").findValuesAsText("step"));
+                Views.text(whole.path("rollout"), "why"), whole.path("parts").findValuesAsText("step"),
+                whole.path("parts").findValuesAsText("phase"));
     }
 
     private Optional<ApiResponse> readAgain(ApiClient client) {
         try {
             ApiResponse now = read(client);
             outage.answered(now.region());
-            waits.begun(now.json()).forEach(cluster::progress);
+            waits.begun(now.json(), shownState).forEach(cluster::progress);
             return Optional.of(now);
         } catch (UserError none) {
             return Optional.empty();

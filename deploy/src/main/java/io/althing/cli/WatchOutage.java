@@ -12,13 +12,15 @@ import java.util.function.Consumer;
 final class WatchOutage {
     private final Consumer<String> progress;
     private final Duration patience;
+    private final boolean oneRegion;
     /** Whether the last word on the cluster was that it does not answer. A second thread reads beside the stream. */
     private final AtomicBoolean told = new AtomicBoolean();
     /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
     private OptionalLong lostAt = OptionalLong.empty();
     private boolean polls;
 
-    WatchOutage(Consumer<String> progress, Duration patience) {
+    WatchOutage(Consumer<String> progress, Duration patience, boolean oneRegion) {
+        this.oneRegion = oneRegion;
         this.progress = progress;
         this.patience = patience;
     }
@@ -35,8 +37,10 @@ final class WatchOutage {
         if (lostAt.isEmpty()) {
             told.set(true);
             progress.accept(noQuorum
-                    ? "no region has a quorum now; still watching"
-                    : "no region answers now; trying again for " + patience.toSeconds() + " s");
+                    ? (oneRegion ? "the region of --via has no quorum" : "no region has a quorum")
+                            + " now; still watching"
+                    : (oneRegion ? "the region of --via gives no answer" : "no region answers")
+                            + " now; trying again for " + patience.toSeconds() + " s");
         }
         if (lostAt.isEmpty() || noQuorum) {
             lostAt = OptionalLong.of(System.nanoTime());
@@ -47,7 +51,7 @@ final class WatchOutage {
     /** A read has failed while the stream stays open. */
     void besideOpenStream() {
         if (!told.getAndSet(true)) {
-            progress.accept("no region tells how the rollout goes on, so the lines above may be out of date;"
+            progress.accept("the rollout cannot be read now, so the lines above may be out of date;"
                     + " still watching. To look at the regions: althing status");
         }
     }

@@ -14,12 +14,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LongWaitsTest {
     private final AtomicLong clock = new AtomicLong();
     private final LongWaits waits = new LongWaits(clock::get);
+    private String shownState = "running";
 
     private List<String> told(int step, String rule, String detail) {
         ObjectNode whole = JsonNodes.object();
         whole.putArray("parts").addObject().put("region", "eu").put("step", step);
         whole.putObject("waits").putObject("eu").put("rule", rule).put("detail", detail);
-        return waits.begun(whole);
+        return waits.begun(whole, shownState);
     }
 
     @ParameterizedTest
@@ -35,7 +36,9 @@ class LongWaitsTest {
     }
 
     @Test
-    void of_a_pause_only_the_cost_of_an_abort_is_told() {
+    void of_a_pause_only_the_cost_of_an_abort_is_told_once_the_pause_is_shown() {
+        assertThat(told(0, "not-running", "paused; abort ID. An abort also undoes the promotion in ap")).isEmpty();
+        shownState = "paused";
         assertThat(told(0, "not-running", "paused; abort ID. An abort also undoes the promotion in ap"))
                 .containsExactly("An abort also undoes the promotion in ap");
     }

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 class RolloutWatchTest {
@@ -57,7 +58,7 @@ class RolloutWatchTest {
 
             Await.fixed().until("several reads", Duration.ofSeconds(30),
                     () -> us.asked.stream().filter(asked -> asked.line().equals(read)).count() > 4);
-            assertThat(said.toString()).containsOnlyOnce("no region tells how the rollout goes on");
+            assertThat(said.toString()).containsOnlyOnce("the rollout cannot be read now");
         } finally {
             watch.join();
         }
@@ -106,6 +107,32 @@ class RolloutWatchTest {
                     .execute("--target", file.toString());
 
             assertThat(said.toString()).containsOnlyOnce("from time to time").contains("are missing", "was aborted");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"rollout\": {\"state\": \"paused\", \"why\": \"eu-west asks\"}}",
+            "{\"rollout\": {\"state\": \"paused\"}, \"parts\": [{\"region\": \"eu-west\", \"phase\": \"rolled-back\"}]}"})
+    void a_watch_without_a_stream_shows_another_question_and_a_regions_rollback(String later, @TempDir Path dir)
+            throws Exception {
+        try (var us = new FakeRegion("us-east")) {
+            String read = "GET /v1/rollouts/" + ExitCodesTest.ID;
+            us.answer(EVENTS, 403, "{}").answer(read, 200,
+                    later.replace("eu-west asks", "first").replace("rolled-back", "canary"));
+            var said = new StringWriter();
+            us.beforeAnswer = () -> {
+                long reads = us.asked.stream().filter(asked -> asked.line().equals(read)).count();
+                if (reads > 5) {
+                    us.answer(read, 200, reads > 15 ? "{\"rollout\": {\"state\": \"aborted\"}}" : later);
+                }
+            };
+            Path file = dir.resolve("endpoints.json");
+            FakeRegion.endpoints(us).write(file);
+
+            new CommandLine(new ExitCodesTest.QuickWatch()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                    .execute("--target", file.toString());
+
+            assertThat(said.toString()).containsAnyOf("eu-west asks", "rolled-back");
         }
     }
 
