@@ -114,7 +114,7 @@ public final class Words {
         return version.map(VersionId::value).orElse("nothing");
     }
 
-    /** A sentence for each event that has one; a reason that several share stands in the first. A vote's result is no reason, and a node's activities are unrelated. */
+    /** A sentence for each event that has one; a reason that several share stands in the first. A vote's result and a tag's value are no reasons, and a node's activities are unrelated. */
     public static List<String> of(List<Event> events) {
         return sentences(events, Words::of, event -> "");
     }
@@ -124,8 +124,9 @@ public final class Words {
         List<String> lines = new ArrayList<>();
         events.forEach(event -> sentence.apply(event)
                 .map(words -> event instanceof Event.RollbackVoteSettled || event instanceof Event.OfNode
-                        ? words
-                        : unsaid(words, lines))
+                        || event instanceof Event.TagSet
+                                ? words
+                                : unsaid(words, lines))
                 .ifPresent(words -> lines.add(label.apply(event) + words)));
         return lines;
     }

@@ -48,6 +48,13 @@ class WordsTest {
     }
 
     @Test
+    void tags_whose_values_end_alike_keep_them() {
+        assertThat(Words.of(List.of(new Event.TagSet(Town.DIGITS, "bias", "checked: no"),
+                new Event.TagSet(Town.DIGITS, "privacy", "checked: no"))))
+                .allMatch(line -> line.endsWith("checked: no"));
+    }
+
+    @Test
     void a_removed_tag_is_named() {
         assertThat(Words.of(List.of(new Event.TagDeleted(Town.DIGITS, "risk"),
                 new Event.VersionTagged(Town.DIGITS, Town.V1, List.of(), List.of("pii")))))
