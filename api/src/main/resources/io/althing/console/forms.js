@@ -324,20 +324,23 @@ async function newVersion() {
 
 // ---- editing, renaming and deleting ----
 
-const asShown = () => ({'If-Match': `"${form.dataset.revision}"`});
+const shown = form.innerHTML;
+
+// The revision also rises with what the form does not show, as when a region has fetched a version's files.
+function changeAsShown(method, path, body) {
+  return change(method, path, body, {'If-Match': `"${form.dataset.revision}"`}).catch(async refused => {
+    // pages come from the node's own copy, which is current after this read
+    const now = refused.cause === 412 && !unsettled.open && (await ask('GET', `/v1${form.dataset.path}`)).status === 200
+      && (await pageNow()).getElementById(form.getAttribute('id'));
+    if (now?.innerHTML !== shown || now.dataset.created !== form.dataset.created || now.dataset.revision === form.dataset.revision) throw refused;
+    form.dataset.revision = now.dataset.revision;
+    return changeAsShown(method, path, body);
+  });
+}
 
 // Sends only what was changed, so that the rest keeps its exact text and others' changes of it.
 function edit() {
-  const {path, created} = form.dataset;
-  const shown = form.innerHTML;
-  // the revision also rises with what the form does not show, as when a region has fetched a version's files
-  const save = body => change('PATCH', `/v1${path}`, body, asShown()).catch(async refused => {
-    // pages come from the node's own copy, which is current after this read
-    const now = refused.cause === 412 && !unsettled.open && (await ask('GET', `/v1${path}`)).status === 200 && (await pageNow()).querySelector('#edit');
-    if (now?.innerHTML !== shown || now.dataset.created !== created || now.dataset.revision === form.dataset.revision) throw refused;
-    form.dataset.revision = now.dataset.revision;
-    return save(body);
-  });
+  const {path} = form.dataset;
   const changed = input => input && input.value !== (input.matches('input') ? input.defaultValue.replace(/[\r\n]/g, '') : input.defaultValue);
   onSubmit(async () => {
     const rows = [...form.querySelectorAll('.tag')].map(row => ({key: row.dataset.key, text: row.querySelector('textarea'), removed: row.querySelector('input').checked}));
@@ -347,7 +350,7 @@ function edit() {
     const body = {...Object.fromEntries(texts), tags, untag};
     // what differs from the page is then no longer what differs from the registry
     if (unsettled.open && unsettled.text !== JSON.stringify([`/v1${path}`, body])) throw new Error(`Your earlier try ${DOUBT}. To change anything else, copy what you typed, and reload the page`);
-    if (texts.length || untag.length || Object.keys(tags).length) await save(body);
+    if (texts.length || untag.length || Object.keys(tags).length) await changeAsShown('PATCH', `/v1${path}`, body);
     return `/console${path}`;
   });
 }
@@ -357,7 +360,7 @@ function rename() {
   onSubmit(async () => {
     const to = field('to');
     if (to === form.elements.to.defaultValue) throw new Error('This is its present name; type another');
-    await change('POST', `/v1${path}/rename`, {to}, asShown());
+    await changeAsShown('POST', `/v1${path}/rename`, {to});
     return `/console${path.replace(/[^/]+$/, to)}`;
   });
 }
@@ -380,7 +383,7 @@ function remove() {
   onSubmit(async () => {
     if (field('confirmed') !== (version ?? model)) throw new Error(`To confirm, type ${version ?? model}`);
     await requireSameLoss(path);
-    await change('DELETE', `/v1${path}${field('reason') && `?reason=${encodeURIComponent(field('reason'))}`}`, undefined, asShown());
+    await changeAsShown('DELETE', `/v1${path}${field('reason') && `?reason=${encodeURIComponent(field('reason'))}`}`);
     return version ? `/console/models/${model}` : '/console/models';
   });
 }

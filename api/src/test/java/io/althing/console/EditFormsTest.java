@@ -118,6 +118,22 @@ class EditFormsTest {
     }
 
     @Test
+    void fetched_files_hold_up_no_rename_but_a_new_description_holds_up_a_deletion() throws Exception {
+        browser.follow("v1");
+        browser.follow("Rename");
+        region.propose(Town.node(Town.US), new Command.ConfirmArtifacts(Town.DIGITS, Town.V1, Town.US));
+        browser.type("[name=to]", "v3");
+        browser.press("Rename");
+        arrive("/digits/versions/v3");
+
+        browser.follow("Delete");
+        region.as(Town.ADMIN).patch("/v1/models/digits/versions/v3", "{\"description\": \"keep this\"}");
+        browser.type("[name=confirmed]", "v3");
+        browser.press("Delete");
+        browser.await("document.body.innerText.includes('changed since you opened the page')");
+    }
+
+    @Test
     void a_version_is_staged_and_renamed_and_goes_with_its_model() throws Exception {
         browser.follow("v1");
         browser.press("Mark as staged");
