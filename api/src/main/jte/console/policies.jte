@@ -18,6 +18,9 @@
 @endif
 @for(var file : page.files())
 <section><div class="heading"><h2>${file.of()} <span class="state">${file.state()}</span></h2><a class="button" href="${file.editor()}" aria-label="Edit the policy of ${file.of()}">Edit</a></div>
+@if(file.votedOn().isPresent())<p class="doubtful">The vote on set ${page.candidate().get().number()} is about another file. This one has to wait until that vote ends@if(!file.votedOn().get().isEmpty()), and these changes may become active first@endif.</p>
+@if(!file.votedOn().get().isEmpty())@template.console.changes(changes = file.votedOn().get(), before = "Active", after = "In the vote")@endif
+@endif
 @if(!file.changes().isEmpty())@template.console.changes(changes = file.changes(), before = "Active", after = "Proposed")@endif
 <pre>${file.text()}</pre>
 <details><summary>The values that ${file.state().equals("active") ? "count" : "would count"}; the text above is as its author sent it</summary><pre>${file.fields()}</pre></details></section>

@@ -18,6 +18,7 @@ import io.althing.registry.rules.Policies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What the regions agreed on, what is proposed, and who objects. */
@@ -35,9 +36,11 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
      *
      * @param state "active", "proposed", or why it is left out
      * @param changes what it changes in the active one
+     * @param votedOn what the open candidate changes instead; empty unless that has another file
      * @param fields the policy that came with the text; a node cannot check that the text says the same
      */
-    public record File(String of, String state, List<FieldChange> changes, String text, String fields) {
+    public record File(String of, String state, List<FieldChange> changes, Optional<List<FieldChange>> votedOn,
+            String text, String fields) {
         public File {
             changes = List.copyOf(changes);
         }
@@ -51,22 +54,32 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
     static PoliciesPage of(RegistryState state, PolicyLanguage language, PageLayout layout) {
         PolicyState now = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial);
         Optional<PolicySet> active = state.get(Table.POLICY_SETS, Table.ordinal(now.active()));
+        Optional<PolicySet> candidate = candidate(state);
+        Optional<PolicySet> open = candidate.filter(set -> set.state() == PolicySet.State.CANDIDATE);
         var files = new ArrayList<File>();
-        state.all(Table.GLOBAL_POLICIES, "").forEach(file -> files.add(new File(ALL,
-                word(active.map(set -> set.global().equals(file.digest())), file.leftOut()),
-                active.isEmpty()
-                        ? List.of()
-                        : language.changes(Policies.global(state, now.active()),
-                                file.policy()),
-                text(state, file.file()), PolicyChanges.fields(GlobalPolicy.class, file.policy()))));
-        state.all(Table.REGION_POLICIES, "").forEach(file -> files.add(new File(file.policy().region().value(),
-                word(active.map(set -> file.digest().equals(set.files().get(file.policy().region()))), file.leftOut()),
-                active.isEmpty()
-                        ? List.of()
-                        : language.changes(Policies.region(state, now.active(), file.policy().region()),
-                                file.policy()),
-                text(state, file.file()), PolicyChanges.fields(RegionPolicy.class, file.policy()))));
-        return new PoliciesPage(layout, now.active(), candidate(state), files, List.of());
+        state.all(Table.GLOBAL_POLICIES, "").forEach(file -> {
+            Function<GlobalPolicy, List<FieldChange>> changes = policy -> active.isEmpty()
+                    ? List.of()
+                    : language.changes(Policies.global(state, now.active()), policy);
+            files.add(new File(ALL, word(active.map(set -> set.global().equals(file.digest())), file.leftOut()),
+                    changes.apply(file.policy()),
+                    open.filter(set -> file.leftOut().isEmpty() && !set.global().equals(file.digest()))
+                            .map(set -> changes.apply(Policies.global(state, set.number()))),
+                    text(state, file.file()), PolicyChanges.fields(GlobalPolicy.class, file.policy())));
+        });
+        state.all(Table.REGION_POLICIES, "").forEach(file -> {
+            Region region = file.policy().region();
+            Function<RegionPolicy, List<FieldChange>> changes = policy -> active.isEmpty()
+                    ? List.of()
+                    : language.changes(Policies.region(state, now.active(), region), policy);
+            files.add(new File(region.value(),
+                    word(active.map(set -> file.digest().equals(set.files().get(region))), file.leftOut()),
+                    changes.apply(file.policy()),
+                    open.filter(set -> file.leftOut().isEmpty() && !file.digest().equals(set.files().get(region)))
+                            .map(set -> changes.apply(Policies.region(state, set.number(), region))),
+                    text(state, file.file()), PolicyChanges.fields(RegionPolicy.class, file.policy())));
+        });
+        return new PoliciesPage(layout, now.active(), candidate, files, List.of());
     }
 
     PoliciesPage with(List<JsonNode> agents) {
@@ -90,7 +103,10 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
     static List<String> troubles(RegistryState state) {
         return Stream.concat(
                 candidate(state).filter(set -> set.state() == PolicySet.State.REJECTED)
-                        .map(set -> "the regions do not agree on their policies").stream(),
+                        .map(set -> set.votes().stream().allMatch(PolicySet.PolicyVote::accept)
+                                ? "too few regions voted on policy set " + set.number()
+                                : "the regions do not agree on their policies")
+                        .stream(),
                 proposals(state).flatMap(file -> file.leftOut().map(
                         out -> "the policy file of " + file.of() + " does not count: " + out.why()).stream()))
                 .toList();
@@ -99,10 +115,15 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
     /** The set after the active one; a rejected one only until its files are taken back. */
     private static Optional<PolicySet> candidate(RegistryState state) {
         return state.get(Table.POLICY_SETS, Table.ordinal(active(state) + 1))
-                .filter(set -> set.state() != PolicySet.State.REJECTED || proposals(state).findAny().isPresent());
+                .filter(set -> set.state() != PolicySet.State.REJECTED
+                        || proposals(state).anyMatch(file -> file.isIn(set)));
     }
 
-    private record Proposal(String of, Optional<LeftOut> leftOut) {}
+    private record Proposal(String of, Sha256 digest, Optional<LeftOut> leftOut) {
+        boolean isIn(PolicySet set) {
+            return set.global().equals(digest) || set.files().containsValue(digest);
+        }
+    }
 
     /** The files that differ from the active ones. */
     private static Stream<Proposal> proposals(RegistryState state) {
@@ -110,11 +131,11 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
         return Stream.concat(
                 state.all(Table.GLOBAL_POLICIES, "").stream()
                         .filter(file -> active.filter(set -> set.global().equals(file.digest())).isEmpty())
-                        .map(file -> new Proposal(ALL, file.leftOut())),
+                        .map(file -> new Proposal(ALL, file.digest(), file.leftOut())),
                 state.all(Table.REGION_POLICIES, "").stream()
                         .filter(file -> active
                                 .filter(set -> file.digest().equals(set.files().get(file.policy().region()))).isEmpty())
-                        .map(file -> new Proposal(file.policy().region().value(), file.leftOut())));
+                        .map(file -> new Proposal(file.policy().region().value(), file.digest(), file.leftOut())));
     }
 
     static long active(RegistryState state) {

@@ -35,7 +35,21 @@ class RefusedPoliciesTest extends OverviewSetUp {
         town.proposes(Papers.regionPolicy(Town.AP));
 
         assertThat(needs()).isEmpty();
+        town.proposes(Papers.regionPolicy(Town.EU, RegionPolicy.Strategy.ALL_AT_ONCE));
         assertThat(PoliciesPage.of(town.state(), new StoredPolicies(), layout).candidate()).isEmpty();
+    }
+
+    @Test
+    void a_proposal_that_is_taken_back_is_shown_while_the_regions_vote_on_it() {
+        town.proposes(Papers.regionPolicy(Town.AP, RegionPolicy.Strategy.ALL_AT_ONCE));
+        town.does(Town.CONTROLLER, new Command.AssembleCandidate(2, 600_000));
+        assertThat(Page.of("console/policies.jte", PoliciesPage.of(town.state(), new StoredPolicies(), layout)))
+                .doesNotContain("another file");
+
+        town.proposes(Papers.regionPolicy(Town.AP));
+
+        assertThat(Page.of("console/policies.jte", PoliciesPage.of(town.state(), new StoredPolicies(), layout)))
+                .contains("set 2 is about another file", "<ins>all-at-once</ins>");
     }
 
     @Test
