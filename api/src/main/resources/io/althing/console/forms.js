@@ -324,7 +324,9 @@ async function newVersion() {
 
 // ---- editing, renaming and deleting ----
 
-const shown = form.innerHTML;
+// of a model's tags, the last change of each wins
+const content = some => [...some.children].filter(part => !part.matches('.tag') || some.dataset.path.includes('/versions/')).map(part => part.outerHTML).join('');
+const shown = content(form);
 
 // The revision also rises with what the form does not show, as when a region has fetched a version's files.
 function changeAsShown(method, path, body) {
@@ -332,7 +334,7 @@ function changeAsShown(method, path, body) {
     // pages come from the node's own copy, which is current after this read
     const now = refused.cause === 412 && !unsettled.open && (await ask('GET', `/v1${form.dataset.path}`)).status === 200
       && (await pageNow()).getElementById(form.getAttribute('id'));
-    if (now?.innerHTML !== shown || now.dataset.created !== form.dataset.created || now.dataset.revision === form.dataset.revision) throw refused;
+    if (!now || content(now) !== shown || now.dataset.created !== form.dataset.created || now.dataset.revision === form.dataset.revision) throw refused;
     form.dataset.revision = now.dataset.revision;
     return changeAsShown(method, path, body);
   });

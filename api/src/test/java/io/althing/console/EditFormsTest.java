@@ -118,6 +118,18 @@ class EditFormsTest {
     }
 
     @Test
+    void a_colleagues_tag_holds_up_no_edit_of_a_model_whose_revision_has_risen() throws Exception {
+        browser.follow("Edit");
+        region.as(Town.ADMIN).patch("/v1/models/digits",
+                "{\"description\": \"a slip\", \"tags\": {\"theirs\": \"1\"}}");
+        region.as(Town.ADMIN).patch("/v1/models/digits", "{\"description\": \"\"}");
+        browser.type("[name=tags]", "mine=2");
+        browser.press("Save");
+        arrive("/digits");
+        assertThat(browser.text()).contains("theirs=1", "mine=2");
+    }
+
+    @Test
     void fetched_files_hold_up_no_rename_but_a_new_description_holds_up_a_deletion() throws Exception {
         browser.follow("v1");
         browser.follow("Rename");
