@@ -99,10 +99,9 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
         }
 
         private static String chosen(RegionPolicy.Selector selector) {
-            return (selector.models().equals(RegionPolicy.Selector.ALL.models())
-                    ? "models"
-                    : String.join(", ", selector.models()))
-                    + (selector.tags().isEmpty() ? "" : " tagged " + String.join(", ", selector.tags()));
+            return String.join(", ", Stream.concat(
+                    selector.models().stream().filter(name -> selector.tags().isEmpty() || !name.equals("*")),
+                    selector.tags().stream().map(tag -> "models tagged " + tag)).toList());
         }
 
         private static Stream<String> objections(RegionPolicy other, RegionPolicy policy, String which) {
