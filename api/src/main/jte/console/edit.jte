@@ -27,7 +27,7 @@
 <label>Why <input name="reason" maxlength="400"></label>
 <label>Type ${name} to confirm <input name="confirmed" required></label>
 @endif
-@if(page.act() != EditPage.Act.EDIT)<span hidden data-described="${java.util.Objects.hash(page.description(), page.tags(), page.model().model().owner())}"></span>@endif
+@if(page.act() != EditPage.Act.EDIT)<span hidden data-described="${page.described()}"></span>@endif
 @if(page.version().isEmpty() && page.act() != EditPage.Act.EDIT)<p class="note">With thousands of versions this takes seconds, and all other changes wait, also rollbacks.</p>@endif
 <p class="bad" role="alert"></p>
 <div class="actions"><button class="${page.act() == EditPage.Act.DELETE ? "stop" : "go"}">${page.act() == EditPage.Act.EDIT ? "Save" : page.act().label()}</button><a class="button" href="/console${page.path()}">Cancel</a></div></form></section>

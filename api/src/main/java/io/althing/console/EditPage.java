@@ -13,6 +13,7 @@ import io.althing.registry.NodeId;
 import io.althing.registry.Outcome;
 import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionId;
@@ -127,6 +128,11 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
 
     public SortedMap<String, String> tags() {
         return version.map(VersionEntry::tags).orElse(model.tags());
+    }
+
+    /** A digest of what only "Edit" shows. A change of it is a reason to look again before a rename or a deletion. */
+    public String described() {
+        return Sha256.of(List.of(description(), tags(), model.model().owner()).toString()).value();
     }
 
     public long revision() {
