@@ -263,15 +263,25 @@ async function newVersion() {
     return {name, format, digest, size: file.size};
   }
 
-  // The form may have been open for long. What cannot be asked now is left to the registration.
-  async function catchUp() {
+  // What cannot be asked now is left to the registration.
+  async function requireSameModel() {
+    const {status, said} = await ask('GET', `/v1/models/${model}?consistency=local`);
+    if (status === 404) throw new Error(`${model} was renamed or deleted since you opened the page. Copy what you typed, and reload the page`);
+    if (status === 200 && said && Date.parse(said.createdAt) !== Number(created)) {
+      throw new Error(`Another model has taken the name ${model} since you opened the page. To register the version there, reload the page`);
+    }
+  }
+
+  // Asks once for each change of what is served, and leaves the field as it is.
+  async function requireSameServed(typed) {
     const now = (await pageNow()).querySelector('#register')?.dataset;
-    if (!now) return;
-    if (now.created !== created) throw new Error(`Another model has taken the name ${model} since you opened the page. Nothing was registered; to register it there, reload the page`);
-    const same = now.schema === form.dataset.schema;
+    if (!now?.served || now.schema === form.dataset.schema) return;
+    form.dataset.schema = now.schema;
     served = now.served;
-    registered = served && JSON.parse(form.dataset.schema = now.schema);
-    if (!same) read();
+    registered = JSON.parse(now.schema);
+    if (![typed?.inputs, typed?.outputs].every(Array.isArray) || written(typed) === written(registered)) return;
+    Object.assign(note, {className: 'doubtful', textContent: `They differ from those of ${served}, which is served now.`});
+    throw new Error(`Since you opened the page, ${served} has come to be served, and it has other inputs or outputs. ${AGAIN} to register these all the same`);
   }
 
   // Reading a large file takes minutes.
@@ -286,9 +296,7 @@ async function newVersion() {
   form.elements.files.addEventListener('cancel', read);
   form.elements.format.addEventListener('change', read);
   onSubmit(async () => {
-    const unread = reading;
-    if (!unsettled.open) await catchUp();
-    if (unread || reading) {
+    if (reading) {
       await reading;
       if (note.className === 'doubtful') throw new Error(`${note.textContent} ${AGAIN} to register it all the same`);
     }
@@ -305,6 +313,8 @@ async function newVersion() {
     if (missing) throw new Error(`${file.name} keeps weights in ${missing}; choose both files${missing.includes('/') ? ' with althing version register, since a browser sends no folders' : ''}`);
     const [examples] = form.elements.examples.files;
     if (examples) await requireExamples(examples);
+    await requireSameModel();
+    if (!unsettled.open) await requireSameServed(body.ioSchema);
     // a bad or taken name is refused before a long upload; after an unsettled try, that try may have taken it
     const known = unsettled.key ? {} : await ask('GET', `/v1/models/${model}/versions/${encodeURIComponent(version)}?consistency=local`);
     if (known.status === 200) throw new Error(`${model} has a version ${version} already, and versions do not change; choose another name`);
@@ -314,6 +324,7 @@ async function newVersion() {
       const artifacts = [];
       for (const each of form.elements.files.files) artifacts.push(await store(each, each.name, field('format')));
       if (examples) artifacts.push(await store(examples, 'reference-answers.json', 'json'));
+      await requireSameModel();
       await change('POST', `/v1/models/${model}/versions`, {...body, artifacts});
     } finally {
       progress('', 0, 0);

@@ -153,16 +153,35 @@ class RegisterFormTest {
             browser.choose("[name=files]", Files.write(data.resolve("large.pkl"), new byte[(1 << 20) + 1]));
             assertThat(tried(browser)).contains("large.pkl has 1048577 bytes", "artifacts.maxBytes");
 
-            region.as(Town.OPERATOR).post("/v1/models/echo/rename", "{\"to\": \"former\"}");
-            region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"echo\"}");
-            assertThat(tried(browser)).contains("Another model has taken the name echo");
+            region.as(Town.OPERATOR).post("/v1/models/digits/rename", "{\"to\": \"former\"}");
+            assertThat(tried(browser)).contains("digits was renamed or deleted");
+            region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"digits\"}");
+            assertThat(tried(browser)).contains("Another model has taken the name digits");
+        }
+    }
+
+    @Test
+    void a_version_that_has_come_to_be_served_raises_one_question_and_changes_no_field(@TempDir Path data,
+            @TempDir Path profile) throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            fillIn(region, browser, data);
+            browser.type("[name=version]", "v2");
+            String typed = browser.value("document.forms.register.ioSchema.value").asText();
+            Moves.agreeOnPoliciesThatAskForApproval(region);
+            Moves.register(region, Town.V1);
+            Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
+
+            assertThat(tried(browser)).contains("v1 has come to be served");
+            assertThat(tried(browser)).contains("no such version");
+            assertThat(browser.value("document.forms.register.ioSchema.value").asText()).isEqualTo(typed);
         }
     }
 
     /** With a parent that the node refuses after the upload. Returns the model's file. */
     private static Path fillIn(TestRegion region, Chromium browser, Path folder) throws Exception {
-        String page = "/console/models/echo/register";
-        region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"echo\"}");
+        String page = "/console/models/digits/register";
+        region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"digits\"}");
         browser.open(region.base().resolve("/console/signin?next=" + page + "#" + Town.OPERATOR.id()).toString());
         browser.await("location.pathname === '" + page + "' && document.readyState === 'complete'");
         String tensors = "[{\"name\": \"x\", \"datatype\": \"FP32\", \"shape\": [-1]}]";
