@@ -256,6 +256,8 @@ class FreezeStoryTest {
         town.heartbeat(AP);
         town.advance(id, AP);
         frozen(List.of());
+        town.does(OPERATOR, new Command.PauseRollout(id, "lunch"));
+        town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
         town.does(OPERATOR, new Command.PauseRollout(id, "for another region"));
 
         assertThat(Questions.waivable(town.state(), town.rollout(id), Town.NOON)).isEmpty();

@@ -66,7 +66,8 @@ public final class Questions {
     private static Stream<RolloutSteps.Place> undecided(RegistryState state, Rollout rollout, Instant at) {
         return Rollbacks.parts(state, rollout).stream()
                 .map(part -> new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)))
-                .filter(place -> asks(state, place.part()) || measuring(state, place, at));
+                .filter(place -> asks(state, place.part())
+                        || (measuring(state, place, at) && !settled(state, place.part())));
     }
 
     static boolean asks(RegistryState state, RegionRollout part) {
@@ -96,8 +97,7 @@ public final class Questions {
 
     /** An answer to one region's question is not meant for another that is still measuring. */
     private static List<RolloutSteps.Place> addressed(RegistryState state, Rollout rollout, Instant at) {
-        List<RolloutSteps.Place> places = undecided(state, rollout, at).filter(place -> !settled(state, place.part()))
-                .toList();
+        List<RolloutSteps.Place> places = undecided(state, rollout, at).toList();
         List<RolloutSteps.Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
         return asking.isEmpty()
                 && (FeatureLevel.agreed(state) < FeatureLevel.QUESTIONS || RolloutSteps.pausedByPersonAlone(rollout))
