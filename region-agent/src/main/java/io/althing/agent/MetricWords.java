@@ -27,7 +27,7 @@ final class MetricWords {
         Stream<String> seen = metrics.stream()
                 .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)
                         + (Signals.unsettled(metric) ? ", too few users to tell" : "")
-                        + (Signals.diluted(metric) ? " on average, but the harm may have begun late" : "")));
+                        + (Signals.diluted(metric) ? " on average over the whole rollout" : "")));
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));

@@ -133,10 +133,9 @@ final class Signals {
                 && metric.effect().filter(effect -> loss(metric.rule(), effect.estimateValue()) > large).isPresent();
     }
 
-    /** Whether the metric has failed although its estimate is within the margin: the test follows the latest users more closely. */
+    /** Whether a rate or a mean has failed although its interval does not show that: the test follows the latest users more closely. */
     static boolean diluted(AgentStatus.Metric metric) {
-        return metric.failed() && metric.effect()
-                .filter(effect -> loss(metric.rule(), effect.estimateValue()) <= allowed(metric)).isPresent();
+        return metric.failed() && metric.rule().kind() != MetricRule.Kind.QUANTILE && !beyond(metric, allowed(metric));
     }
 
     private static boolean beyond(AgentStatus.Metric metric, double loss) {

@@ -52,9 +52,9 @@ class MetricWordsTest {
                 BigDecimal.ONE, Optional.empty(), MetricRule.Mode.MINOR);
         var metric = new AgentStatus.Metric(rule,
                 new MetricCounts("error_rate", ArmCounts.rate(9000, 28), ArmCounts.rate(27000, 58)),
-                Optional.of(new Effect(estimate, -400_000, 2 * estimate)), true);
+                Optional.of(new Effect(estimate, estimate / 2, 2 * estimate)), true);
 
-        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty()).contains("begun late"))
+        assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty()).contains("on average"))
                 .isEqualTo(explained);
     }
 
