@@ -92,7 +92,7 @@ public final class TargetPlan {
     /** A rollout that is held gets no more than it has, nor does one whose analysis would let no step pass or has had no check since a restart. */
     private static int most(AgentPlan.Situation now, RegionView.Part part, CanaryShare share) {
         boolean hindered = Optional.ofNullable(now.local().analyses().get(share.rollout()))
-                .filter(state -> !state.result().sound() || state.stepCanary() + state.stepStable() == 0).isPresent();
+                .filter(state -> !state.early().sound() || state.stepCanary() + state.stepStable() == 0).isPresent();
         return now.held(part.rollout()) || hindered
                 ? now.local().actual(part.rollout().model()).canary()
                         .filter(running -> running.rollout().equals(share.rollout()))
