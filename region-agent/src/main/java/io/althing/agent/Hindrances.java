@@ -44,6 +44,8 @@ final class Hindrances {
     /** Like {@link #room}, for the canary's failures that do not count. Its answers do, so it looks better than it is. */
     private Room excused = Room.UNKNOWN;
     private Optional<String> missing = Optional.empty();
+    /** What the agent's own counts say against business metrics, whatever else is missing. */
+    private Optional<String> mixed = Optional.empty();
     private Optional<String> unequal = Optional.empty();
     private Optional<Duration> lastBucket = Optional.empty();
     private boolean scraped;
@@ -100,8 +102,8 @@ final class Hindrances {
         Optional<String> replaced = visits.map(Visits::canaryInStep).flatMap(this::replaced)
                 .or(() -> visits.map(Visits::canaryVisits).flatMap(this::replaced));
         replacedEarlier = replaced.isPresent() && came.canary().arrivals() == 0;
-        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(() -> replaced)
-                .or(() -> came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed()));
+        mixed = replaced.or(() -> came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed()));
+        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(() -> mixed);
         noteLabels(windows);
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
@@ -187,7 +189,16 @@ final class Hindrances {
         }
         return Optional.of(
                 found == AnalysisState.AnalysisResult.PARTIAL ? StepWait.Condition.BLOCKED : StepWait.Condition.SOUND)
-                .filter(known -> counted && !unreported && withoutLatencies().isEmpty() && lostUsers(totals).isEmpty());
+                .filter(known -> mixed.or(this::untrustedLabels).isPresent()
+                        || (counted && !unreported && withoutLatencies().isEmpty() && lostUsers(totals).isEmpty()));
+    }
+
+    /** The first hindrance, and every other that a waiver would cover, for people. */
+    String withOthers(String first) {
+        return Stream
+                .of(Optional.of(first), breakdown.found(), hiddenFailures(), room.lacking().or(() -> mixed),
+                        untrustedLabels())
+                .flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
     }
 
     /** Whether an overload or a breakdown may be over, but too few users have come to show it. */
@@ -367,9 +378,12 @@ final class Hindrances {
 
     /** The first of them, for people. */
     Optional<String> first(Supplier<List<MetricCounts>> ofStep) {
-        return missing.or(() -> lastBucket.flatMap(edge -> beyond(edge, ofStep.get())))
-                .or(() -> Gating.needs(subject.policy(), MetricNames.Source.LABELS)
-                        ? labels.doubt(subject.model(), unequal)
-                        : Optional.empty());
+        return missing.or(() -> lastBucket.flatMap(edge -> beyond(edge, ofStep.get()))).or(this::untrustedLabels);
+    }
+
+    private Optional<String> untrustedLabels() {
+        return Gating.needs(subject.policy(), MetricNames.Source.LABELS)
+                ? labels.doubt(subject.model(), unequal)
+                : Optional.empty();
     }
 }

@@ -312,7 +312,8 @@ final class RolloutAnalysis {
                 .map(Verdict.Rollback.class::cast);
         Optional<String> doubt = doubt(judged(true));
         return new AnalysisState(subject.model(), subject.rollout(), step, weight, time.since(), evidence, found,
-                lacking().map(why -> why + "; ").orElse("") + doubt.map(why -> why + "; ").orElse("")
+                lacking().map(why -> hindrances.withOthers(why) + "; ").orElse("")
+                        + doubt.map(why -> why + "; ").orElse("")
                         + last.map(check -> EvidenceReport.reason(check.verdict(), found)).orElse("no check yet")
                         + hindrances.lostValues(found),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),

@@ -54,7 +54,8 @@ final class StepWait {
         if (!part.part().stepPassed() && !asks) {
             best = Condition.FAILING;
         } else if (best != Condition.SOUND && !(asks && asked)) {
-            best = Collections.min(List.of(best, now.get().orElse(Condition.BLOCKED)));
+            // a question about missing numbers covers nothing else, and numbers that go missing later end no trouble
+            best = Collections.min(List.of(best, now.get().orElse(asks ? Condition.SOUND : Condition.BLOCKED)));
         }
         asked = asks;
         doubtedBefore = asks ? doubtedBefore : doubted;

@@ -1,12 +1,14 @@
 package io.althing.agent;
 
 import static io.althing.agent.World.AP;
+import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,9 +25,7 @@ class SecondTroubleTest extends UsersStory {
 
     @Test
     void a_metric_that_looks_worse_takes_the_pass_back_while_prometheus_is_down() {
-        try (var prometheus = new ScrapedGateways()) {
-            users.prometheus = Optional.of(prometheus);
-            world.station(AP).restart();
+        try (var prometheus = scraped()) {
             users.perTick = 10;
             policy(steps("{setWeight: 25}, {pause: {}}"), ANALYSIS, ERRORS + "," + LABELLED);
             RolloutId id = world.rollout(V2, AP);
@@ -39,6 +39,58 @@ class SecondTroubleTest extends UsersStory {
             assertThat(world.station(AP).status().analyses().getFirst().state().words()).contains("Prometheus",
                     "looks worse than allowed");
         }
+    }
+
+    private ScrapedGateways scraped() {
+        var prometheus = new ScrapedGateways();
+        users.prometheus = Optional.of(prometheus);
+        world.station(AP).restart();
+        return prometheus;
+    }
+
+    @Test
+    void a_question_about_prometheus_names_a_breakdown_too() {
+        try (var prometheus = scraped()) {
+            policy(QUARTER, ANALYSIS, ERRORS);
+            users.perTick = 10;
+            users.fallback = true;
+            RolloutId id = world.rollout(V2, AP);
+            world.passes(5_000);
+            prometheus.down = true;
+            world.passes(2_000);
+            users.failing = 1;
+            world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+            assertThat(world.rollout(id).why()).contains("Prometheus", "the version failed for");
+        }
+    }
+
+    @Test
+    void labels_that_cannot_be_compared_take_the_pass_back_while_prometheus_is_down() {
+        try (var prometheus = scraped()) {
+            users.perTick = 10;
+            policy(steps("{setWeight: 25}, {pause: {}}"), ANALYSIS, ERRORS + "," + ACCURACY);
+            RolloutId id = world.rollout(V2, AP);
+            world.until("the proof", () -> world.part(id, AP).promotable());
+            prometheus.down = true;
+            world.passes(2_000);
+            users.labelsOfAnotherKind = true;
+            world.passes(25_000);
+            assertThat(world.part(id, AP).stepPassed()).isFalse();
+        }
+    }
+
+    @Test
+    void the_end_of_its_time_does_not_let_a_bandit_rise_while_a_metric_looks_worse() {
+        policy("bandit: {metric: bought, floor: 5, ceiling: 95, duration: 20s}", ANALYSIS, LABELLED
+                + ", {name: bought, kind: rate, bad: decrease, rollbackBeyond: {absolute: 0.1}, labelWindow: 3s}");
+        users.perTick = 20;
+        users.buying = Map.of(V1, 0.2, V2, 0.3);
+        world.station(AP).accuracy.put(V2, 0.7);
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        world.resume(id);
+        world.passes(3_000);
+        assertThat(world.weight(AP)).isLessThanOrEqualTo(5_000);
     }
 
     private RolloutId asks() {

@@ -83,7 +83,8 @@ public final class StepGates {
 
     /** A person's word alone does not move a region whose step has not passed, and a standby may be what holds that up. */
     private static Optional<Wait> withoutPass(RegistryState state, RolloutSteps.Place place, Wait wait) {
-        if (place.part().stepPassed() || !List.of(PERSON, EVIDENCE).contains(wait.rule())) {
+        boolean asks = place.rollout().state() == Rollout.State.PAUSED && Questions.asks(state, place.part());
+        if (!asks && (place.part().stepPassed() || !List.of(PERSON, EVIDENCE).contains(wait.rule()))) {
             return Optional.empty();
         }
         String standby = AgentLeases.doubtingStandby(state, place.part().region(), place.rollout().id())
