@@ -66,5 +66,4 @@ def _serves(target: Json, rollout: Rollout) -> bool:
     """While the next version is monitored, the one before stays the stable one, even without users."""
     canary = target.get("canary", {})
     displaced = canary.get("weightBasisPoints") == _ALL_USERS and canary["version"] != rollout.version
-    has_most = canary.get("version") == rollout.version and canary["weightBasisPoints"] > _ALL_USERS / 2 and not canary.get("mirrored")
-    return has_most or canary.get("rollout") == rollout.id or (target.get("stable") == rollout.version and not displaced)
+    return canary.get("rollout") == rollout.id or (target.get("stable") == rollout.version and not displaced)

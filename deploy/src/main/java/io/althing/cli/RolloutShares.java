@@ -47,16 +47,11 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
                 : (Views.text(part, "phase").equals("canary") ? Views.upTo(target(part)) : "") + weight;
     }
 
-    /** Whether the region's target has the version as the stable one, as the canary of the rollout with that id, or as one with most users. */
+    /** Whether the region's target has the version as the stable one, or as the canary of the rollout with that id. */
     boolean meantFor(String region, String id) {
         return targets.stream().filter(target -> Views.text(target, "region").equals(region))
                 .anyMatch(target -> (isVersion(target.path("stable")) && !displaces(target.path("canary")))
-                        || Views.text(target.path("canary"), "rollout").equals(id) || hasMost(target.path("canary")));
-    }
-
-    private boolean hasMost(JsonNode canary) {
-        return isVersion(canary.path("version")) && !canary.path("mirrored").asBoolean()
-                && canary.path("weightBasisPoints").asInt() > FULL / 2;
+                        || Views.text(target.path("canary"), "rollout").equals(id));
     }
 
     /** The regions that were promoted and are no longer meant to serve the version; none if the targets are not known. */
