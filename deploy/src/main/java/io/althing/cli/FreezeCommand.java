@@ -12,9 +12,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -29,7 +27,6 @@ import picocli.CommandLine.Spec;
         "Canaries keep their share and are still judged. Rollbacks work as always."})
 final class FreezeCommand implements Callable<Integer> {
     static final String PATH = "/v1/freezes";
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("EEE yyyy-MM-dd HH:mm:ss z", Locale.ROOT);
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -110,7 +107,8 @@ final class FreezeCommand implements Callable<Integer> {
     static String line(JsonNode freeze) {
         return "freeze " + Views.text(freeze, "id") + ": " + joined("", freeze.path("models"), "all models")
                 + joined(" in ", freeze.path("regions"), "") + joined(", except ", freeze.path("except"), "")
-                + ", until " + TIME.format(Instant.parse(Views.text(freeze, "until")).atZone(ZoneId.systemDefault()))
+                + ", until "
+                + FreezeEnd.written(Instant.parse(Views.text(freeze, "until")).atZone(ZoneId.systemDefault()))
                 + ", by " + Views.text(freeze, "by") + ": " + Views.text(freeze, "reason");
     }
 

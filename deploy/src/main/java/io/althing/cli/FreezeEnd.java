@@ -11,6 +11,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAdjusters;
@@ -32,7 +33,16 @@ final class FreezeEnd {
     /** A freeze that ended at midnight would let rollouts go on while nobody watches. */
     private static final LocalTime MORNING = LocalTime.of(9, 0);
 
+    /** With an offset: the names of zones depend on the JDK, and are ambiguous. */
+    private static final DateTimeFormatter WRITTEN = new DateTimeFormatterBuilder()
+            .appendPattern("EEE yyyy-MM-dd HH:mm:ss 'UTC'").appendOffset("+HH:MM", "").toFormatter(Locale.ROOT);
+
     private FreezeEnd() {}
+
+    /** In a form that {@link #read} takes. */
+    static String written(ZonedDateTime end) {
+        return WRITTEN.format(end);
+    }
 
     /** @throws UserError if the text is no time */
     static Instant read(String text, ZonedDateTime now) {

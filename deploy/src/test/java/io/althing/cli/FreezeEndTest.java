@@ -30,6 +30,14 @@ class FreezeEndTest {
     }
 
     @Test
+    void a_printed_end_is_read_back_from_any_zone() {
+        for (String zone : ZoneId.getAvailableZoneIds()) {
+            String printed = FreezeEnd.written(FRIDAY.withZoneSameInstant(ZoneId.of(zone)));
+            assertThat(FreezeEnd.read(printed, FRIDAY)).as(printed).isEqualTo(FRIDAY.toInstant());
+        }
+    }
+
+    @Test
     void a_weekday_must_be_that_of_the_date() {
         assertThatThrownBy(() -> FreezeEnd.read("mon 2026-04-03", FRIDAY)).hasMessageContaining("is a friday");
     }
