@@ -311,7 +311,9 @@ public final class StepGates {
         RegionRollout part = place.part();
         boolean copies = FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK
                 && live(state, place.rollout(), part) < part.weightBasisPoints();
-        String at = part.region() + (copies ? " with copies of " : " at ")
+        boolean ceiling = FeatureLevel.agreed(state) >= FeatureLevel.SETTLED_QUESTIONS && part.step() >= 0
+                && place.policy().steps().get(part.step()) instanceof RegionPolicy.Step.Explore;
+        String at = part.region() + (copies ? " with copies of " : ceiling ? " at up to " : " at ")
                 + BasisPoints.percent(part.weightBasisPoints());
         boolean person = Policies.waitsForPerson(place.policy(), part.step()) && part.lifted() < part.step();
         long left = pauseLeft(place.policy(), part, agreedMillis);
