@@ -15,11 +15,13 @@ import io.althing.history.Postmortem;
 import io.althing.history.RolloutRows;
 import io.althing.http.Answer;
 import io.althing.http.ApiContext;
+import io.althing.http.Call;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.page.Words;
 import io.althing.registry.Event;
+import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
@@ -50,6 +52,7 @@ import java.util.stream.Stream;
  * session's token.
  */
 public final class ConsoleResource implements Resource {
+    private static final int MOST_SCHEMA_BYTES = 1 << 20;
     private static final int RECENT = 12;
     private static final int STORY = 200;
     private static final int NEWEST = 50;
@@ -140,6 +143,7 @@ public final class ConsoleResource implements Resource {
             return new Draft<>("register", "New version of " + model, "models",
                     (state, layout) -> RegisterPage.of(state, model, layout), UnaryOperator.identity());
         });
+        routes.plain(HttpMethod.POST, "/console/models/:model/register/check", MOST_SCHEMA_BYTES, this::checkSchema);
         pages.page(routes, "/console/models/:model/versions/:version",
                 context -> versions(model(context), List.of(context.pathParam("version"))));
         pages.page(routes, "/console/models/:model/compare", context -> versions(model(context),
@@ -153,6 +157,14 @@ public final class ConsoleResource implements Resource {
                 act.label() + " " + wanted.model() + wanted.version().map(name -> " " + name).orElse(""), "models",
                 (state, layout) -> EditPage.of(state, wanted, layout, api.node(), api.clock().instant()),
                 UnaryOperator.identity());
+    }
+
+    private Future<Answer> checkSchema(Call call) {
+        ModelName model = call.path("model", ModelName::new);
+        IoSchema typed = call.body(IoSchema.class);
+        return call.search(() -> Answer.ok(call.wire().json(
+                api.store().read(new Consistency.Local(), state -> SchemaCheck.of(state, model, typed)).join()
+                        .value())));
     }
 
     private static ModelName model(RoutingContext context) {

@@ -177,14 +177,6 @@ export function likeRegistered(own, registered) {
 
 const inAnyOrder = (tensors, wanted) => tensors.length === wanted.length && wanted.every(each => tensors.includes(each));
 
-// What to warn of in a schema that `likeRegistered` gave; empty if it is the served one.
-export function schemaWarning(schema, registered, served) {
-  if (written(schema) === written(registered)) return '';
-  return schema.inputs === registered.inputs && inAnyOrder(schema.outputs, registered.outputs)
-    ? `Its outputs come in another order than those of ${served}. A rollout does not refuse that, and callers who read by position would get wrong values.`
-    : `They differ from those of ${served}, so this version cannot be rolled out where ${served} is served, unless it only adds outputs or optional inputs.`;
-}
-
 // Browsers read no file that has changed since it was chosen, and keep its former size.
 function unreadable(file) {
   throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`);
@@ -203,9 +195,8 @@ async function requireExamples(file) {
 
 async function newVersion() {
   const program = import(form.dataset.program);
-  const {model, created} = form.dataset;
-  let {served} = form.dataset;
-  let registered = served && JSON.parse(form.dataset.schema);
+  const {model, created, served} = form.dataset;
+  const registered = served && JSON.parse(form.dataset.schema);
   const note = form.querySelector('#schema-note');
   const isOnnx = () => field('format').toLowerCase() === 'onnx';
   const sent = new Set();
@@ -214,6 +205,8 @@ async function newVersion() {
   let turns = 0;
   const plainNote = note.textContent;
   if (registered) form.elements.ioSchema.value = written(registered);
+  let questioned;
+  let ofFile;
 
   // as an agent chooses it
   async function inspect() {
@@ -228,7 +221,8 @@ async function newVersion() {
 
   async function describe(turn) {
     fault.textContent = '';
-    Object.assign(note, {className: 'note', textContent: plainNote});
+    ofFile = {className: 'note', textContent: plainNote};
+    Object.assign(note, ofFile);
     if (!isOnnx() || !form.elements.files.files.length) return;
     note.textContent = 'Reading the file…';
     try {
@@ -240,11 +234,18 @@ async function newVersion() {
         `The output ${name} has ${shape.splice(1, 1, -1)} columns, and the file declares 1. With -1, a later version with another width is not refused.`);
       const text = written(described);
       const sequences = [...schema.inputs, ...schema.outputs].filter(each => each.sequence).map(({name}) => `${name} is a sequence, which agents cannot serve. Export the model with tensors.`);
-      const warning = [...sequences, ...open, registered && schemaWarning(described, registered, served)].filter(Boolean).join(' ');
+      const unfit = await misfit(JSON.parse(text));
+      if (turn !== turns) return;
+      const faults = [...sequences, ...open];
+      ofFile = {className: faults.length ? 'doubtful' : 'note', textContent: [`Read from ${file.name}.`, ...faults].join(' ')};
+      const edited = field('ioSchema') && field('ioSchema') !== (offered ?? (registered && written(registered)));
       // an edit stays while the file says the same
-      if (text !== offered || !field('ioSchema')) form.elements.ioSchema.value = offered = text;
-      note.className = warning ? 'doubtful' : 'note';
-      note.textContent = `Read from ${file.name}. ${warning || (registered ? `They are those of ${served}, which is served.` : '')}`;
+      if (edited && text === offered) return Object.assign(note, ofFile);
+      const replaced = edited && field('ioSchema') !== text && 'They replace what you had typed.';
+      form.elements.ioSchema.value = offered = text;
+      const news = [replaced, unfit].filter(Boolean).join(' ');
+      note.className = news ? 'doubtful' : ofFile.className;
+      note.textContent = `${ofFile.textContent} ${news || (registered && text === written(registered) ? `They are those of ${served}.` : '')}`;
     } catch (why) {
       if (turn === turns) [note.textContent, fault.textContent] = [plainNote, why.message];
     }
@@ -272,16 +273,19 @@ async function newVersion() {
     }
   }
 
-  // Asks once for each change of what is served, and leaves the field as it is.
-  async function requireSameServed(typed) {
-    const now = (await pageNow()).querySelector('#register')?.dataset;
-    if (!now?.served || now.schema === form.dataset.schema) return;
-    form.dataset.schema = now.schema;
-    served = now.served;
-    registered = JSON.parse(now.schema);
-    if (![typed?.inputs, typed?.outputs].every(Array.isArray) || written(typed) === written(registered)) return;
-    Object.assign(note, {className: 'doubtful', textContent: `They differ from those of ${served}, which is served now.`});
-    throw new Error(`Since you opened the page, ${served} has come to be served, and it has other inputs or outputs. ${AGAIN} to register these all the same`);
+  // What the node has against the inputs and outputs; empty if nothing, or if it does not say.
+  async function misfit(schema) {
+    return (await ask('POST', `/console/models/${model}/register/check`, schema)).said?.warning ?? '';
+  }
+
+  // Asks once about each warning, and leaves the field as it is.
+  async function requireFit(schema) {
+    const unfilled = isOnnx() && [schema?.inputs].flat().find(input => input?.optional && (input.fill ?? null) === null);
+    const warning = unfilled ? `${unfilled.name} is optional, and agents run an ONNX file only if it has a fill, such as "fill": "0". ` : '';
+    const whole = `${warning}${await misfit(schema)}`.trim();
+    if (!whole || whole === questioned) return;
+    questioned = whole;
+    throw new Error(`${whole} ${AGAIN} to register it all the same`);
   }
 
   // Reading a large file takes minutes.
@@ -295,6 +299,7 @@ async function newVersion() {
   // choosing the same path again counts as cancel, although the file may be a new export
   form.elements.files.addEventListener('cancel', read);
   form.elements.format.addEventListener('change', read);
+  form.elements.ioSchema.addEventListener('input', () => { if (!reading) Object.assign(note, ofFile); });
   onSubmit(async () => {
     if (reading) {
       await reading;
@@ -314,17 +319,18 @@ async function newVersion() {
     const [examples] = form.elements.examples.files;
     if (examples) await requireExamples(examples);
     await requireSameModel();
-    if (!unsettled.open) await requireSameServed(body.ioSchema);
     // a bad or taken name is refused before a long upload; after an unsettled try, that try may have taken it
     const known = unsettled.key ? {} : await ask('GET', `/v1/models/${model}/versions/${encodeURIComponent(version)}?consistency=local`);
     if (known.status === 200) throw new Error(`${model} has a version ${version} already, and versions do not change; choose another name`);
     if (known.status >= 400 && known.status < 500 && known.status !== 404) throw refusal(known.status, known.said);
     await requireSizes();
+    await requireFit(body.ioSchema);
     try {
       const artifacts = [];
       for (const each of form.elements.files.files) artifacts.push(await store(each, each.name, field('format')));
       if (examples) artifacts.push(await store(examples, 'reference-answers.json', 'json'));
       await requireSameModel();
+      await requireFit(body.ioSchema);
       await change('POST', `/v1/models/${model}/versions`, {...body, artifacts});
     } finally {
       progress('', 0, 0);

@@ -66,9 +66,8 @@ class RegisterFormTest {
             requireDigestsOfAnyLength(browser);
             browser.open(region.base().resolve("/console/models/echo/register").toString());
             browser.await("document.forms.register && document.readyState === 'complete'");
-            assertThat(warning(browser, "[1, -1]", "ab")).isEmpty();
-            assertThat(warning(browser, "[-1, 4]", "ab")).contains("cannot be rolled out");
-            assertThat(warning(browser, "[-1, -1]", "ba")).contains("another order");
+            assertThat(described(browser, "[1, -1]")).isEqualTo("-1,-1");
+            assertThat(described(browser, "[-1, 4]")).isEqualTo("-1,4");
             browser.choose("[name=files]", model.resolveSibling("three-targets.onnx").toAbsolutePath().normalize());
             browser.await("document.body.innerText.includes('has 3 columns, and the file declares 1')");
             browser.choose("[name=files]",
@@ -90,22 +89,21 @@ class RegisterFormTest {
         browser.press("Register");
         browser.await("document.forms.register.description.disabled");
         browser.value("release()");
+        browser.await(
+                "document.querySelector('#register [role=alert]').textContent.includes('replace what you had typed')");
+        browser.press("Register");
         browser.await("location.pathname === '/console/models/echo' && document.readyState === 'complete'");
         browser.follow("v2");
         assertThat(browser.text()).contains("input x\tBYTES [-1]");
     }
 
-    /** For a file with this input and these outputs, while a version with an open input and the outputs a and b is served. */
-    private static String warning(Chromium browser, String shape, String outputs) throws Exception {
-        return browser
-                .value("""
-                        import('%s').then(({schemaWarning, likeRegistered}) => {
-                          const schema = (shape, names) => ({inputs: [{name: 'x', shape}], outputs: [...names].map(name => ({name, shape: [-1]}))});
-                          const served = schema([-1, -1], 'ab');
-                          return schemaWarning(likeRegistered(schema(%s, '%s'), served), served, 'v1');
-                        })"""
-                        .formatted(Assets.address("forms.js"), shape, outputs))
-                .asText();
+    /** For a file whose input has this shape, after a version with an open one. */
+    private static String described(Chromium browser, String shape) throws Exception {
+        return browser.value("""
+                import('%s').then(({likeRegistered}) => {
+                  const schema = shape => ({inputs: [{name: 'x', shape}], outputs: []});
+                  return String(likeRegistered(schema(%s), schema([-1, -1])).inputs[0].shape);
+                })""".formatted(Assets.address("forms.js"), shape)).asText();
     }
 
     @Test
@@ -172,7 +170,7 @@ class RegisterFormTest {
             Moves.register(region, Town.V1);
             Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
 
-            assertThat(tried(browser)).contains("v1 has come to be served");
+            assertThat(tried(browser)).contains("refused where v1 is served", "'input' is gone");
             assertThat(tried(browser)).contains("no such version");
             assertThat(browser.value("document.forms.register.ioSchema.value").asText()).isEqualTo(typed);
         }
