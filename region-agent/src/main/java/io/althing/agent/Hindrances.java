@@ -4,6 +4,7 @@ import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.Gating;
 import io.althing.canary.Arm;
 import io.althing.canary.ArmCounts;
+import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.Check;
 import io.althing.canary.Level;
 import io.althing.canary.MetricCounts;
@@ -16,11 +17,13 @@ import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,8 +47,8 @@ final class Hindrances {
     /** Like {@link #room}, for the canary's failures that do not count. Its answers do, so it looks better than it is. */
     private Room excused = Room.UNKNOWN;
     private Optional<String> missing = Optional.empty();
-    /** What the agent's own counts say against business metrics, whatever else is missing. */
-    private Optional<String> mixed = Optional.empty();
+    private Optional<String> replaced = Optional.empty();
+    private Optional<String> crossed = Optional.empty();
     private Optional<String> unequal = Optional.empty();
     private Optional<Duration> lastBucket = Optional.empty();
     private boolean scraped;
@@ -99,11 +102,12 @@ final class Hindrances {
         unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
-        Optional<String> replaced = visits.map(Visits::canaryInStep).flatMap(this::replaced)
+        replaced = visits.map(Visits::canaryInStep).flatMap(this::replaced)
                 .or(() -> visits.map(Visits::canaryVisits).flatMap(this::replaced));
         replacedEarlier = replaced.isPresent() && came.canary().arrivals() == 0;
-        mixed = replaced.or(() -> came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed()));
-        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(() -> mixed);
+        crossed = came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed());
+        missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(() -> replaced)
+                .or(() -> crossed);
         noteLabels(windows);
         failures.ifPresent(monitored -> monitored.check(windows.canary()));
         used |= Stream.of(windows.stable(), windows.canary()).anyMatch(arm -> arm.arrivals() + arm.requests() > 0);
@@ -164,41 +168,36 @@ final class Hindrances {
 
     /** The first of those that show only beside the counts so far, for people. */
     Optional<String> beside(Check.Totals totals) {
-        return lostUsers(totals).or(this::usersOfAnOutage)
-                .or(() -> failures.flatMap(monitored -> errorsOfStable(totals).flatMap(monitored::beside)))
+        return lostUsers(totals).or(this::usersOfAnOutage).or(() -> monitoredFailures(totals))
                 .or(breakdown::found).or(this::silence);
     }
 
-    /**
-     * Empty if the agent only lacks numbers, as after its restart. That says nothing of the canary.
-     *
-     * @param unreported whether one version's requests have ceased to be counted
-     */
-    Optional<StepWait.Condition> condition(Check.Totals totals, AnalysisState.AnalysisResult found,
-            boolean unreported) {
+    /** All that are there, each with its words for people; those may be empty. */
+    Map<Trouble, String> troubles(Check.Totals totals, CanaryAnalysis analysis) {
+        Map<Trouble, String> all = new EnumMap<>(Trouble.class);
+        BiConsumer<Trouble, Optional<String>> add = (trouble, why) -> why.ifPresent(words -> all.put(trouble, words));
         if (health().compareTo(AnalysisState.Health.SUSPECTED) >= 0) {
-            return Optional.of(StepWait.Condition.FAILING);
+            all.put(Trouble.BREAKDOWN, monitoredFailures(totals).or(breakdown::found).orElse(""));
         }
-        if (room.above(0.5) || excused.above(0.5)) {
-            return Optional.of(StepWait.Condition.SWAMPED);
-        }
-        if (room.many() || excused.many()) {
-            return Optional.of(room.above(0.1) || excused.above(0.1)
-                    ? StepWait.Condition.BADLY_OVERLOADED
-                    : StepWait.Condition.OVERLOADED);
-        }
-        return Optional.of(
-                found == AnalysisState.AnalysisResult.PARTIAL ? StepWait.Condition.BLOCKED : StepWait.Condition.SOUND)
-                .filter(known -> mixed.or(this::untrustedLabels).isPresent()
-                        || (counted && !unreported && withoutLatencies().isEmpty() && lostUsers(totals).isEmpty()));
+        add.accept(Trouble.OVERLOAD, hiddenFailures().or(room::lacking));
+        add.accept(Trouble.BAD_OVERLOAD, overload(0.1));
+        add.accept(Trouble.SWAMPED, overload(0.5));
+        add.accept(Trouble.REPLACED_ANSWERS, replaced);
+        add.accept(Trouble.CROSSED_USERS, crossed);
+        add.accept(Trouble.USERS_OF_AN_OUTAGE, usersOfAnOutage());
+        add.accept(Trouble.INCOMPARABLE_LABELS, untrustedLabels());
+        add.accept(Trouble.BEYOND_LAST_BUCKET, lastBucket.flatMap(edge -> beyond(edge, analysis.ofStep())));
+        add.accept(Trouble.NEGATIVE_VALUES, analysis.cutAtZero());
+        add.accept(Trouble.OFF_GRID, analysis.offGrid());
+        return all;
     }
 
-    /** The first hindrance, and every other that a waiver would cover, for people. */
-    String withOthers(String first) {
-        return Stream
-                .of(Optional.of(first), breakdown.found(), hiddenFailures(), room.lacking().or(() -> mixed),
-                        untrustedLabels())
-                .flatMap(Optional::stream).distinct().collect(Collectors.joining("; "));
+    private Optional<String> overload(double share) {
+        return room.above(share) ? room.lacking() : hiddenFailures().filter(why -> excused.above(share));
+    }
+
+    private Optional<String> monitoredFailures(Check.Totals totals) {
+        return failures.flatMap(monitored -> errorsOfStable(totals).flatMap(monitored::beside));
     }
 
     /** Whether an overload or a breakdown may be over, but too few users have come to show it. */

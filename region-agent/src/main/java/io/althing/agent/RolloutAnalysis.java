@@ -31,6 +31,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One region's analysis of one rollout: checks taken at the policy's interval, and the path the evidence took.
@@ -189,13 +191,11 @@ final class RolloutAnalysis {
 
     /** Notes whether the step waits with its pass, or for a person's answer. */
     void follow(RegionView.Part part, boolean leads) {
-        waiting.note(part, leads, time.stepLasted(), this::condition, Signals.doubted(differences()));
+        waiting.note(part, leads, time.stepLasted(), troubles().keySet(), Signals.doubted(differences()));
     }
 
-    private Optional<StepWait.Condition> condition() {
-        return last.flatMap(
-                check -> hindrances.condition(check.totals(), result(true),
-                        absence.lacking(check.totals()).isPresent()));
+    private Map<Trouble, String> troubles() {
+        return last.map(check -> hindrances.troubles(check.totals(), analysis)).orElse(Map.of());
     }
 
     /**
@@ -311,9 +311,10 @@ final class RolloutAnalysis {
         Optional<Verdict.Rollback> back = last.map(Check::verdict).filter(Verdict.Rollback.class::isInstance)
                 .map(Verdict.Rollback.class::cast);
         Optional<String> doubt = doubt(judged(true));
+        Map<Trouble, String> troubles = troubles();
         return new AnalysisState(subject.model(), subject.rollout(), step, weight, time.since(), evidence, found,
-                lacking().map(why -> hindrances.withOthers(why) + "; ").orElse("")
-                        + doubt.map(why -> why + "; ").orElse("")
+                Stream.of(lacking().stream(), troubles.values().stream(), doubt.stream()).flatMap(each -> each)
+                        .filter(why -> !why.isEmpty()).distinct().map(why -> why + "; ").collect(Collectors.joining())
                         + last.map(check -> EvidenceReport.reason(check.verdict(), found)).orElse("no check yet")
                         + hindrances.lostValues(found),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
@@ -324,7 +325,7 @@ final class RolloutAnalysis {
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
-                waiting.state(condition(), Signals.doubted(differences()), doubt.isPresent()));
+                waiting.state(troubles.keySet(), Signals.doubted(differences()), doubt.isPresent()));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

@@ -97,9 +97,10 @@ final class Signals {
 
     /** The first metric that is worse than allowed even at the better end of its interval, for people. */
     static Optional<String> doubt(List<AgentStatus.Metric> metrics) {
-        return gatingAndWorse(metrics).findFirst()
-                .map(metric -> MetricWords.difference(metric.rule(), metric.effect().get())
-                        + " looks worse than allowed, and more users are needed to be sure");
+        List<String> all = gatingAndWorse(metrics)
+                .map(metric -> MetricWords.difference(metric.rule(), metric.effect().get())).toList();
+        return Optional.of(String.join(" and ", all) + (all.size() == 1 ? " looks" : " look")
+                + " worse than allowed, and more users are needed to be sure").filter(words -> !all.isEmpty());
     }
 
     /** The names of all such metrics. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.rules.StepGates;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -118,6 +120,28 @@ class SecondTroubleTest extends UsersStory {
         world.passes(60_000);
         users.failing = 1;
         requireNoPassByAWaiver(id);
+    }
+
+    @Test
+    void the_answer_to_an_overload_does_not_cover_labels_that_cannot_be_compared() {
+        users.turnedAway = 0.03;
+        RolloutId id = asks();
+        users.labelsOfAnotherKind = true;
+        requireNoPassByAWaiver(id);
+    }
+
+    @Test
+    void the_wait_for_an_answer_names_each_agent_with_a_trouble() throws IOException {
+        policy(QUARTER, ANALYSIS, LABELLED);
+        standby().users().turnedAway = 0.05;
+        users.fallback = true;
+        users.failing = 1;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        world.passes(5_000);
+
+        assertThat(world.read(state -> StepGates.told(state, id, AP, StepGates.clock(state, world.time().wall())))
+                .orElseThrow().detail()).contains("read the analysis of agent a and b");
     }
 
     @Test

@@ -177,6 +177,14 @@ final class AgentLeases {
                 .filter(report -> report.doubts().contains(rollout)).map(AgentReport::name).findFirst();
     }
 
+    /** The agents whose analysis holds the step up; none if the region has only one. */
+    static List<String> doubting(RegistryState state, Region region, RolloutId rollout) {
+        List<RegionAgents.Member> living = of(state, region).living();
+        return living.stream().map(RegionAgents.Member::report)
+                .filter(report -> living.size() > 1 && report.doubts().contains(rollout)).map(AgentReport::name)
+                .toList();
+    }
+
     private static RegionAgents of(RegistryState state, Region region) {
         return state.get(Table.AGENTS, region.value()).orElseGet(() -> RegionAgents.none(region));
     }

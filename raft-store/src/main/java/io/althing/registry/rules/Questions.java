@@ -147,6 +147,16 @@ public final class Questions {
         draft.delete(Table.QUESTIONS, key);
     }
 
+    /** A question has the words of one agent, and its answer holds for all agents of the region. */
+    static StepGates.Wait withAgents(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait) {
+        List<String> agents = AgentLeases.doubting(state, place.part().region(), place.rollout().id());
+        return agents.isEmpty() || place.rollout().state() != Rollout.State.PAUSED || !asks(state, place.part())
+                ? wait
+                : new StepGates.Wait(wait.rule(),
+                        "Before you answer, read the analysis of agent " + String.join(" and ", agents)
+                                + ": the question has only one agent's view. " + wait.detail());
+    }
+
     /** A wait that offers an abort names the regions where it would take the version from all users. */
     static StepGates.Wait withCostOfAbort(RegistryState state, RolloutId id, StepGates.Wait wait) {
         List<String> promoted = state.get(Table.ROLLOUTS, id.value())

@@ -64,9 +64,9 @@ public final class StepGates {
     /** The wait as people are told it. No decision depends on it. */
     public static Optional<Wait> told(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
-                .flatMap(place -> Freezes.beside(state, place, wait, now.time())
+                .map(place -> Questions.withAgents(state, place, Freezes.beside(state, place, wait, now.time())
                         .or(() -> Questions.failing(state, place, wait)).or(() -> withoutPass(state, place, wait))
-                        .or(() -> lingering(state, place, wait)))
+                        .or(() -> lingering(state, place, wait)).orElse(wait)))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
     }
 
@@ -83,8 +83,7 @@ public final class StepGates {
 
     /** A person's word alone does not move a region whose step has not passed, and a standby may be what holds that up. */
     private static Optional<Wait> withoutPass(RegistryState state, RolloutSteps.Place place, Wait wait) {
-        boolean asks = place.rollout().state() == Rollout.State.PAUSED && Questions.asks(state, place.part());
-        if (!asks && (place.part().stepPassed() || !List.of(PERSON, EVIDENCE).contains(wait.rule()))) {
+        if (place.part().stepPassed() || !List.of(PERSON, EVIDENCE).contains(wait.rule())) {
             return Optional.empty();
         }
         String standby = AgentLeases.doubtingStandby(state, place.part().region(), place.rollout().id())
