@@ -121,6 +121,12 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
                         .findFirst());
     }
 
+    /** Whether the file does not ask for the region now: it names none, and this one is on hold, absent or removed. */
+    boolean spares(ApiClient client, String region) {
+        return asked.regions().isEmpty() && (leavesOut(client, region)
+                || client.send(ApiRequest.get("/v1/regions/" + region)).status() == MISSING);
+    }
+
     /** A rollout that names no regions goes without those that are on hold or absent. */
     private boolean leavesOut(ApiClient client, String region) {
         if (!asked.regions().isEmpty()) {

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,10 +55,14 @@ final class RolloutCommands {
         @Option(names = "--reason", defaultValue = "", description = "recorded; a quarantined version needs one, and any reason overrides the quarantine")
         private String reason = "";
 
+        /** The file, once it has been read; a pipe can be read only once. */
+        private Optional<FileRollout> sent = Optional.empty();
+
         /** Requests it; the rollout. */
         private JsonNode send(ClusterOptions cluster, ApiClient operator) {
             if (file.isPresent() && model.isEmpty() && regions.isEmpty() && reason.isEmpty()) {
                 FileRollout named = FileRollout.read(file.get());
+                sent = Optional.of(named);
                 Optional<JsonNode> before = named.startedInAnyLayout(operator, cluster.endpoints().names());
                 if (before.isPresent() && !cluster.json()) {
                     cluster.progress("nothing was started, since this file has started its rollout before;"
@@ -101,7 +106,8 @@ final class RolloutCommands {
             warnOfLaterFreeze(cluster, operator, rollout);
         }
         if (watch) {
-            return watchStarted(cluster, operator, new RolloutId(rollout.path("id").asText()));
+            return watchStarted(cluster, operator, new RolloutId(rollout.path("id").asText()),
+                    region -> request.sent.filter(file -> file.spares(operator, region)).isPresent());
         }
         cluster.print(rollout, Views::rolloutHead);
         warnOfFreeze(cluster, operator, rollout);
@@ -152,9 +158,9 @@ final class RolloutCommands {
     }
 
     /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */
-    private int watchStarted(ClusterOptions cluster, ApiClient operator, RolloutId rollout) {
+    private int watchStarted(ClusterOptions cluster, ApiClient operator, RolloutId rollout, Predicate<String> excused) {
         try {
-            return new RolloutWatch(cluster, rollout.value()).run(operator, false);
+            return new RolloutWatch(cluster, rollout.value()).run(operator, false, excused);
         } catch (UserError e) {
             boolean unreachable = e.exitCode() == ExitCode.UNREACHABLE;
             if (!unreachable && !(e instanceof ApiProblemException)) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
 /** Whether a rollout has ended for whoever waits for it, and how. */
@@ -17,6 +18,25 @@ final class RolloutResult {
     private static final Set<String> BAD = Set.of("succeeded-partly", "aborted", "recovered", "escalated");
 
     private RolloutResult() {}
+
+    /** A rollout's record does not tell what was stopped, rolled back or rolled out after it. At least one region has to serve its version. */
+    static int stillServed(ApiClient client, JsonNode whole, String id, Predicate<String> excused) {
+        String model = Views.text(whole.path("rollout"), "model");
+        var served = new RolloutShares(whole.path("rollout"), RolloutShares.targets(client, whole));
+        List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).sorted()
+                .toList();
+        List<String> left = regions.stream().filter(region -> !served.meantFor(region, id)).toList();
+        List<String> others = left.equals(regions) ? left : left.stream().filter(excused.negate()).toList();
+        if (others.isEmpty()) {
+            return ExitCode.OK;
+        }
+        String where = " in " + String.join(", ", others);
+        throw new UserError(ExitCode.REFUSED, "this rollout succeeded, but " + model + " "
+                + Views.text(whole.path("rollout"), "version")
+                + served.returningBy(others).map(later -> " is not the stable version" + where
+                        + "; a later rollout brings it back: althing rollout watch " + later)
+                        .orElse(" is no longer served" + where + "; `althing model history " + model + "` shows why"));
+    }
 
     /** The regions that have yet to confirm the version of a rollout that has succeeded: the next one ends a monitoring without them. */
     static List<String> behind(ApiClient client, JsonNode whole) {

@@ -6,6 +6,7 @@ import io.althing.client.ApiClient;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What users get of a rollout's version. The weight of a region's part does not tell: it counts copies of requests, and is 0 as soon as a rollback begins.
@@ -52,6 +53,13 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
         return targets.stream().filter(target -> Views.text(target, "region").equals(region))
                 .anyMatch(target -> (isVersion(target.path("stable")) && !displaces(target.path("canary")))
                         || Views.text(target.path("canary"), "rollout").equals(id));
+    }
+
+    /** A rollout that has the version as its canary in one of these regions. */
+    Optional<String> returningBy(List<String> regions) {
+        return targets.stream().filter(target -> regions.contains(Views.text(target, "region")))
+                .map(target -> target.path("canary")).filter(canary -> isVersion(canary.path("version")))
+                .map(canary -> Views.text(canary, "rollout")).findFirst();
     }
 
     /** The regions that were promoted and are no longer meant to serve the version; none if the targets are not known. */

@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Shows one rollout's events until it has ended. */
@@ -70,12 +71,17 @@ final class RolloutWatch {
         this.rollout = rollout;
     }
 
+    int run(ApiClient reader, boolean untilMonitored) {
+        return run(reader, untilMonitored, region -> false);
+    }
+
     /**
      * Whether it succeeded, as an exit code.
      *
      * @param untilMonitored whether to stay while regions monitor the version
+     * @param excused the regions that need not serve the version any more
      */
-    int run(ApiClient reader, boolean untilMonitored) {
+    int run(ApiClient reader, boolean untilMonitored, Predicate<String> excused) {
         Supplier<ApiClient> all = cluster.following(reader);
         while (true) {
             renewed = false;
@@ -118,7 +124,7 @@ final class RolloutWatch {
                                 + " --until-monitored");
                     }
                     return ended.get() == ExitCode.OK
-                            ? stillServed(client, now.json())
+                            ? RolloutResult.stillServed(client, now.json(), rollout, excused)
                             : RolloutResult.failure(cluster, now.json().path("rollout"));
                 }
                 requireReader();
@@ -289,20 +295,6 @@ final class RolloutWatch {
                 return EventStream.none(region);
             }
         }
-    }
-
-    /** A rollout's record does not tell what was stopped, rolled back or rolled out after it. */
-    private int stillServed(ApiClient client, JsonNode whole) {
-        String model = Views.text(whole.path("rollout"), "model");
-        String version = Views.text(whole.path("rollout"), "version");
-        var served = new RolloutShares(whole.path("rollout"), RolloutShares.targets(client, whole));
-        List<String> others = shares.keySet().stream().filter(region -> !served.meantFor(region, rollout)).toList();
-        if (!others.isEmpty()) {
-            throw new UserError(ExitCode.REFUSED, "this rollout succeeded, but " + model + " " + version
-                    + " is no longer served in " + String.join(", ", others) + "; `althing model history " + model
-                    + "` shows why");
-        }
-        return ExitCode.OK;
     }
 
     /** Prints the events that have led to the state. The outcome is known, so streams that keep failing are given up. */

@@ -100,6 +100,10 @@ class ExitCodesTest {
                             "canary": {"version": "v2", "weightBasisPoints": %d}}]}""";
         us.answer("GET /v1/models/m/serving", 200, serving.formatted(500));
         assertThat(run("rollout", "watch", ID)).as(told.toString()).isZero();
+        us.answer("GET /v1/models/m/serving", 200, """
+                {"items": [{"region": "us-east", "stable": "v2", "canary": {"version": "v1", "rollout": "LATER"}}]}""");
+        assertThat(run("rollout", "watch", ID)).isEqualTo(ExitCode.REFUSED);
+        assertThat(told.toString()).contains("brings it back: althing rollout watch LATER");
         us.answer("GET /v1/models/m/serving", 200, serving.formatted(10_000));
         assertThat(run("rollout", "watch", ID)).isEqualTo(ExitCode.REFUSED);
         assertThat(told.toString()).contains("m v1 is no longer served in us-east");

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,11 +55,11 @@ class IdleRegionFilesTest {
                 """.formatted(fields));
     }
 
-    private int start(Path file) throws IOException {
+    private int start(Path file, String... more) throws IOException {
         Path target = dir.resolve("endpoints.json");
         endpoints.write(target);
         String[] all = {"rollout", "start", "--target", target.toString(), "--token", "secret", "-f", file.toString()};
-        return Cli.run(told, all);
+        return Cli.run(told, Stream.concat(Stream.of(all), Stream.of(more)).toArray(String[]::new));
     }
 
     private PolicyWatch watch() {
@@ -87,6 +88,23 @@ class IdleRegionFilesTest {
         start(file);
 
         assertThat(requests()).as(told.toString()).isEqualTo(requests);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void the_watch_of_a_file_does_not_fail_for_a_region_that_was_drained_since(boolean held, int exit)
+            throws IOException {
+        us.answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200, "{\"items\": []}")
+                .answer("GET /v1/events?tags=false", 200, "").answer(EU, 200, "{\"paused\": " + held + "}")
+                .answer("GET /v1/rollouts/01JAAAAAAAAAAAAAAAAAAAAAAA", 200,
+                        """
+                                {"rollout": {"model": "digits", "version": "v2", "state": "succeeded"},
+                                 "parts": [{"region": "eu-west", "phase": "promoted"}, {"region": "us-east", "phase": "promoted"}]}""")
+                .answer("GET /v1/models/digits/serving", 200,
+                        """
+                                {"items": [{"region": "eu-west"}, {"region": "us-east", "stable": "v2", "confirmed": true}]}""");
+
+        assertThat(start(write("reason: nightly"), "--watch")).as(told.toString()).isEqualTo(exit);
     }
 
     @Test
