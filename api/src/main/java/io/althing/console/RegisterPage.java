@@ -6,6 +6,7 @@ import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
@@ -29,15 +30,30 @@ public record RegisterPage(PageLayout layout, ModelName model, long created, Opt
                         predecessor(state, name)));
     }
 
-    /** The newest version that is served, else the one that was served last; for a segment without either, the main model's. */
+    /** The newest version that is served, by the model or else by its main model; without one, the newest that was served last. */
     static Optional<ModelVersion> predecessor(RegistryState state, ModelName name) {
-        return latest(state, name).or(() -> latest(state, Segment.mainModel(state, name)));
+        ModelName main = Segment.mainModel(state, name);
+        return newest(present(state, name)).or(() -> newest(present(state, main)))
+                .or(() -> newest(stopped(state, name))).or(() -> newest(stopped(state, main)));
     }
 
-    private static Optional<ModelVersion> latest(RegistryState state, ModelName name) {
-        return present(state, name).max(Comparator.comparing(ModelVersion::createdAt))
-                .or(() -> state.all(Table.SERVED, name + "/").stream().max(Comparator.comparingLong(Served::lastIndex))
-                        .flatMap(last -> state.get(Table.VERSIONS, Table.key(name, last.version()))));
+    private static Optional<ModelVersion> newest(Stream<ModelVersion> versions) {
+        return versions.max(Comparator.comparing(ModelVersion::createdAt));
+    }
+
+    /** Of each region that serves nothing now: its last stable version, and that of the last rollout if it took a step there. */
+    static Stream<ModelVersion> stopped(RegistryState state, ModelName name) {
+        Optional<Rollout> last = state.get(Table.LATEST_ROLLOUTS, name.value())
+                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()));
+        return state.all(Table.TARGETS, name + "/").stream().filter(target -> target.stable().isEmpty())
+                .flatMap(target -> Stream.concat(
+                        state.all(Table.SERVED, Table.key(name, target.region()) + "/").stream()
+                                .max(Comparator.comparingLong(Served::lastIndex)).map(Served::version).stream(),
+                        last.filter(
+                                rollout -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), target.region()))
+                                        .filter(part -> part.step() >= 0).isPresent())
+                                .map(Rollout::version).stream()))
+                .flatMap(version -> state.get(Table.VERSIONS, Table.key(name, version)).stream());
     }
 
     /** What each region has as its stable version, or monitors. */
@@ -47,14 +63,10 @@ public record RegisterPage(PageLayout layout, ModelName model, long created, Opt
                 .flatMap(version -> state.get(Table.VERSIONS, Table.key(name, version)).stream());
     }
 
-    /** With the version's model if that is the segment's main one. */
-    static String name(ModelVersion version, ModelName from) {
-        return (version.model().equals(from) ? "" : version.model() + " ") + version.version();
-    }
-
-    /** Empty if none was ever served. */
+    /** The served version, with its model if that is the segment's main one; empty if none was ever served. */
     public String servedName() {
-        return served.map(version -> name(version, model)).orElse("");
+        return served.map(version -> (version.model().equals(model) ? "" : version.model() + " ") + version.version())
+                .orElse("");
     }
 
     /** The inputs and outputs of the served version, as JSON; empty if none was ever served. */

@@ -177,6 +177,15 @@ export function likeRegistered(own, registered) {
 
 const inAnyOrder = (tensors, wanted) => tensors.length === wanted.length && wanted.every(each => tensors.includes(each));
 
+function fillWarning(schema, onnx) {
+  const inputs = [schema?.inputs].flat().filter(input => input?.optional);
+  const unfilled = onnx && inputs.find(({fill}) => (fill ?? null) === null);
+  if (unfilled) return `${unfilled.name} is optional, and agents run an ONNX file only if it has a fill, such as "fill": "0".`;
+  const values = datatype => datatype === 'BOOL' ? /^(true|false)$/ : /INT/.test(datatype) ? /^-?(0|[1-9]\d*)$/ : /^(NaN|-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?)$/;
+  const odd = inputs.find(({datatype, fill}) => typeof fill === 'string' && datatype !== 'BYTES' && !values(datatype).test(fill));
+  return odd ? `Agents may not take the fill "${odd.fill}" of ${odd.name} as ${odd.datatype}; write it like "0", "0.5", "NaN" or "true".` : '';
+}
+
 // Browsers read no file that has changed since it was chosen, and keep its former size.
 function unreadable(file) {
   throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`);
@@ -207,6 +216,7 @@ async function newVersion() {
   if (registered) form.elements.ioSchema.value = written(registered);
   let questioned;
   let ofFile;
+  let unfit;
 
   // as an agent chooses it
   async function inspect() {
@@ -221,6 +231,7 @@ async function newVersion() {
 
   async function describe(turn) {
     fault.textContent = '';
+    unfit = undefined;
     ofFile = {className: 'note', textContent: plainNote};
     Object.assign(note, ofFile);
     if (!isOnnx() || !form.elements.files.files.length) return;
@@ -234,8 +245,6 @@ async function newVersion() {
         `The output ${name} has ${shape.splice(1, 1, -1)} columns, and the file declares 1. With -1, a later version with another width is not refused.`);
       const text = written(described);
       const sequences = [...schema.inputs, ...schema.outputs].filter(each => each.sequence).map(({name}) => `${name} is a sequence, which agents cannot serve. Export the model with tensors.`);
-      const unfit = await misfit(JSON.parse(text));
-      if (turn !== turns) return;
       const faults = [...sequences, ...open];
       ofFile = {className: faults.length ? 'doubtful' : 'note', textContent: [`Read from ${file.name}.`, ...faults].join(' ')};
       const edited = field('ioSchema') && field('ioSchema') !== (offered ?? (registered && written(registered)));
@@ -243,6 +252,8 @@ async function newVersion() {
       if (edited && text === offered) return Object.assign(note, ofFile);
       const replaced = edited && field('ioSchema') !== text && 'They replace what you had typed.';
       form.elements.ioSchema.value = offered = text;
+      unfit = (await judged(JSON.parse(text))).said?.warning;
+      if (turn !== turns) return;
       const news = [replaced, unfit].filter(Boolean).join(' ');
       note.className = news ? 'doubtful' : ofFile.className;
       note.textContent = `${ofFile.textContent} ${news || (registered && text === written(registered) ? `They are those of ${served}.` : '')}`;
@@ -273,16 +284,13 @@ async function newVersion() {
     }
   }
 
-  // What the node has against the inputs and outputs; empty if nothing, or if it does not say.
-  async function misfit(schema) {
-    return (await ask('POST', `/console/models/${model}/register/check`, schema)).said?.warning ?? '';
-  }
+  const judged = schema => ask('POST', `/console/models/${model}/register/check`, schema);
 
   // Asks once about each warning, and leaves the field as it is.
   async function requireFit(schema) {
-    const unfilled = isOnnx() && [schema?.inputs].flat().find(input => input?.optional && (input.fill ?? null) === null);
-    const warning = unfilled ? `${unfilled.name} is optional, and agents run an ONNX file only if it has a fill, such as "fill": "0". ` : '';
-    const whole = `${warning}${await misfit(schema)}`.trim();
+    const {status, said} = await judged(schema);
+    if ([400, 422].includes(status)) throw refusal(status, said);
+    const whole = [fillWarning(schema, isOnnx()), said?.warning ?? 'This node does not say whether the inputs and outputs fit what is served.'].filter(Boolean).join(' ');
     if (!whole || whole === questioned) return;
     questioned = whole;
     throw new Error(`${whole} ${AGAIN} to register it all the same`);
@@ -303,6 +311,7 @@ async function newVersion() {
   onSubmit(async () => {
     if (reading) {
       await reading;
+      questioned = unfit;
       if (note.className === 'doubtful') throw new Error(`${note.textContent} ${AGAIN} to register it all the same`);
     }
     const version = field('version');

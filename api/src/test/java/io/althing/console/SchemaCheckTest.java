@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Command;
 import io.althing.registry.IoSchema;
 import io.althing.registry.Town;
+import io.althing.registry.VersionId;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SchemaCheckTest {
@@ -23,6 +25,41 @@ class SchemaCheckTest {
     void an_added_output_is_warned_of_only_where_a_rollout_refuses_it() {
         assertThat(warning(OUTPUT, ADDED)).isEmpty();
         assertThat(warning(ADDED, OUTPUT)).contains("refused where v1 is served", "export it last");
+    }
+
+    /** With a further optional input, at its first step in one region. */
+    private void canaryWith(IoSchema.Tensor input) {
+        var plain = Town.version(Town.V3);
+        var version = new VersionId("wider");
+        town.does(Town.OPERATOR, new Command.RegisterVersion(Town.DIGITS, version, "", plain.artifacts(), with(input),
+                plain.lineage(), plain.metrics()));
+        Town.REGIONS.forEach(region -> town.asks(Town.node(region), Optional.empty(),
+                new Command.ConfirmArtifacts(Town.DIGITS, version, region)));
+        town.advance(town.rollout(version, Town.AP), Town.AP);
+    }
+
+    private static IoSchema with(IoSchema.Tensor input) {
+        return new IoSchema(List.of(SERVED.inputs().getFirst(), input), SERVED.outputs());
+    }
+
+    private static IoSchema.Tensor tenure(String datatype) {
+        return new IoSchema.Tensor("tenure", datatype, List.of(-1L, 1L), Optional.of(true), Optional.of("0"));
+    }
+
+    @Test
+    void callers_of_a_canary_outlast_its_stop() {
+        canaryWith(tenure("FP32"));
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "harm"));
+
+        assertThat(warning(OUTPUT)).contains("Callers of wider may fail", "'tenure' is gone");
+    }
+
+    @Test
+    void an_added_input_does_not_return_with_another_datatype() {
+        canaryWith(tenure("FP32"));
+
+        assertThat(SchemaCheck.of(town.state(), Town.DIGITS, with(tenure("FP32"))).warning()).isEmpty();
+        assertThat(SchemaCheck.of(town.state(), Town.DIGITS, with(tenure("INT64"))).warning()).contains("another name");
     }
 
     @Test

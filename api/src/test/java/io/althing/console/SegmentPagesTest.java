@@ -3,6 +3,7 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Command;
+import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.Papers;
 import io.althing.registry.RolloutId;
@@ -44,6 +45,11 @@ class SegmentPagesTest {
     void its_first_version_is_compared_with_the_main_models() {
         RegisterPage page = RegisterPage.of(town.state(), PRO, FRAME).orElseThrow();
         assertThat(page.servedName()).isEqualTo("digits v1");
+        IoSchema main = page.served().orElseThrow().ioSchema();
+        var wider = new IoSchema(main.inputs(),
+                List.of(main.outputs().getFirst(), new IoSchema.Tensor("more", "FP32", List.of(-1L))));
+        assertThat(SchemaCheck.of(town.state(), PRO, main).warning()).isEmpty();
+        assertThat(SchemaCheck.of(town.state(), PRO, wider).warning()).contains("add it to the main model first");
         assertThat(page.servedSchema()).contains("inputs");
     }
 

@@ -144,7 +144,7 @@ public final class Segments {
     }
 
     /** Users move both ways between the two, so they may differ only in the main model's additions, which callers cannot rely on. */
-    private static Optional<String> difference(IoSchema main, IoSchema own, IoSchema additions) {
+    public static Optional<String> difference(IoSchema main, IoSchema own, IoSchema additions) {
         var change = new InterfaceChange(
                 new IoSchema(without(main.inputs(), additions.inputs()), without(main.outputs(), additions.outputs())),
                 own);
