@@ -17,6 +17,7 @@ import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -102,8 +103,9 @@ final class Hindrances {
         unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
-        replaced = visits.map(Visits::canaryInStep).flatMap(this::replaced)
-                .or(() -> visits.map(Visits::canaryVisits).flatMap(this::replaced));
+        replaced = visits.stream().flatMap(known -> Stream.of(known.canaryInStep(), known.canaryVisits()))
+                .sorted(Comparator.comparingDouble(users -> -1.0 * users.replaced() / Math.max(1, users.arrivals())))
+                .flatMap(users -> replaced(users).stream()).findFirst();
         replacedEarlier = replaced.isPresent() && came.canary().arrivals() == 0;
         crossed = came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(() -> replaced)
@@ -179,7 +181,10 @@ final class Hindrances {
         if (health().compareTo(AnalysisState.Health.SUSPECTED) >= 0) {
             all.put(Trouble.BREAKDOWN, monitoredFailures(totals).or(breakdown::found).orElse(""));
         }
-        add.accept(Trouble.OVERLOAD, hiddenFailures().or(room::lacking));
+        add.accept(Trouble.HIDDEN_FAILURES, hiddenFailures());
+        // the room counts hidden failures, too
+        add.accept(Trouble.OVERLOAD,
+                room.lacking().map(why -> room.canary().unanswered() > excused.canary().unanswered() ? why : ""));
         add.accept(Trouble.BAD_OVERLOAD, overload(0.1));
         add.accept(Trouble.SWAMPED, overload(0.5));
         add.accept(Trouble.REPLACED_ANSWERS, replaced);
@@ -193,7 +198,7 @@ final class Hindrances {
     }
 
     private Optional<String> overload(double share) {
-        return room.above(share) ? room.lacking() : hiddenFailures().filter(why -> excused.above(share));
+        return Optional.of("").filter(sameWords -> room.above(share) || excused.above(share));
     }
 
     private Optional<String> monitoredFailures(Check.Totals totals) {

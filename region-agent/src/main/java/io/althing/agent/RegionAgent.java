@@ -133,9 +133,8 @@ public final class RegionAgent implements AutoCloseable {
             show(now, SHOW_AT_REST);
             return;
         }
-        session.view().ifPresent(view -> analyses.passes(now, view,
-                session.contact().linearizable() ? AgentPlan.waiting(view, now.wall()) : analyses.all().keySet(),
-                lease.leads(view)));
+        session.view()
+                .ifPresent(view -> analyses.passes(now, view, session.contact().linearizable(), lease.leads(view)));
         analyses.checkIfDue(this::actual, retries, now);
         watchRecovery(now);
         Set<AgentAction> done = new HashSet<>();

@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.AgentPlan;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
@@ -203,12 +204,13 @@ final class RolloutAnalyses {
         return objects;
     }
 
-    /** Time passed, in which these rollouts were held up. */
-    void passes(AgentTime now, RegionView view, Set<RolloutId> held, boolean leads) {
+    /** Time passed. Without a current view, every rollout was held up in it. */
+    void passes(AgentTime now, RegionView view, boolean current, boolean leads) {
+        Set<RolloutId> held = current ? AgentPlan.waiting(view, now.wall()) : analyses.keySet();
         analyses.forEach((rollout, analysis) -> analysis.passes(now,
                 held.contains(rollout) || analysis.awaitsUsers(leads)));
         view.rollouts().forEach(part -> Optional.ofNullable(analyses.get(part.rollout().id()))
-                .ifPresent(analysis -> analysis.follow(part, leads)));
+                .ifPresent(analysis -> analysis.follow(part, current, leads)));
     }
 
     /** Takes the checks that are due for what is served. */

@@ -190,8 +190,9 @@ final class RolloutAnalysis {
     }
 
     /** Notes whether the step waits with its pass, or for a person's answer. */
-    void follow(RegionView.Part part, boolean leads) {
-        waiting.note(part, leads, time.stepLasted(), troubles().keySet(), Signals.doubted(differences()));
+    void follow(RegionView.Part part, boolean viewIsCurrent, boolean leads) {
+        waiting.note(part, viewIsCurrent, leads, time.stepLasted(), troubles().keySet(),
+                Signals.doubted(differences()));
     }
 
     private Map<Trouble, String> troubles() {

@@ -13,6 +13,7 @@ final class StepWait {
     /** The troubles that a person's answer covers. An agent that starts during a wait does not know what a person was told. */
     private Set<Trouble> covered = Set.of();
     private boolean waits = true;
+    private boolean wasCurrent;
     /** Whether a question is open. Its answer covers what it said, also if that has gone and come again. */
     private boolean asked;
     /** The metrics that looked worse than allowed when the region asked. A region that was let go waits for no such metric. */
@@ -26,20 +27,25 @@ final class StepWait {
         this.lostPass = lostPass;
     }
 
-    void note(RegionView.Part part, boolean leads, Duration stepLasted, Set<Trouble> troubles, Set<String> doubted) {
+    /** @param current false while the agent is cut off, and so cannot know whether its region has asked */
+    void note(RegionView.Part part, boolean current, boolean leads, Duration stepLasted, Set<Trouble> troubles,
+            Set<String> doubted) {
         stoodByUntil = leads ? stoodByUntil : stepLasted;
         passedUntil = part.part().stepPassed() ? stepLasted : passedUntil;
         hadPass |= part.part().stepPassed();
         lostPass = hadPass && !part.part().stepPassed();
         boolean asks = !part.part().stepPassed() && part.waivable().isPresent();
-        if (!waits) {
+        if (!waits && part.part().stepPassed() && !wasCurrent) {
+            covered = Set.of();
+        } else if (!waits && current && (!asks || wasCurrent)) {
             covered = Set.copyOf(troubles);
         } else if (!(asks && asked)) {
             covered = covered.stream().filter(troubles::contains).collect(Collectors.toSet());
         }
         waits = asks || part.part().stepPassed();
         asked = asks;
-        doubtedBefore = asks ? doubtedBefore : doubted;
+        doubtedBefore = asks || !current ? doubtedBefore : doubted;
+        wasCurrent = current;
     }
 
     boolean hadPass() {

@@ -6,6 +6,8 @@ enum Trouble {
     BREAKDOWN,
     /** It turns more than 1, 10 and 50 % of its users away; each includes those before it. */
     OVERLOAD, BAD_OVERLOAD, SWAMPED,
+    /** It fails while the stable version is overloaded or fails, too. */
+    HIDDEN_FAILURES,
     /** Too many of its users got the stable version's answer. */
     REPLACED_ANSWERS,
     /** The router gave users both versions. */

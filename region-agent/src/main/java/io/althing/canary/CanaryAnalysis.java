@@ -232,15 +232,17 @@ public final class CanaryAnalysis {
 
     /** Why means say nothing about safety: too much of one lay below 0, and was counted as 0. */
     public Optional<String> cutAtZero() {
-        return metrics.values().stream().filter(m -> m.settings().gating() && m.cut()).findFirst()
-                .map(m -> "values of " + m.settings().name() + " are below 0, and count as 0; send gains and losses"
+        return metrics.values().stream().filter(m -> m.settings().gating() && m.cut()).map(m -> m.settings().name())
+                .reduce((one, next) -> one + " and " + next)
+                .map(names -> "values of " + names + " are below 0, and count as 0; send gains and losses"
                         + " as two metrics, or, only without a labelWindow, add the same number to each value");
     }
 
     /** Why quantiles say nothing about safety: one lies outside the range in which values are told apart. */
     public Optional<String> offGrid() {
-        return metrics.values().stream().filter(m -> m.settings().gating() && m.offGrid()).findFirst()
-                .map(m -> "the quantile of " + m.settings().name() + " is not between 0.0001 and 250000, where values"
+        return metrics.values().stream().filter(m -> m.settings().gating() && m.offGrid()).map(m -> m.settings().name())
+                .reduce((one, next) -> one + " and of " + next)
+                .map(names -> "the quantile of " + names + " is not between 0.0001 and 250000, where values"
                         + " can be compared; send them in another unit, and none below 0");
     }
 

@@ -145,6 +145,22 @@ class SecondTroubleTest extends UsersStory {
     }
 
     @Test
+    void a_breakdown_that_begins_while_a_standby_is_cut_off_is_not_waived() throws IOException {
+        policy(QUARTER, "interval: 1s, minSampleSize: 9000, maxDuration: 30s", LABELLED);
+        Station standby = standby();
+        standby.users().fallback = true;
+        RolloutId id = world.rollout(V2, AP);
+        world.passes(25_000);
+        standby.link.now(FakeLink.Trouble.DOWN);
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        world.passes(3_000);
+        standby.users().failing = 1;
+        world.passes(5_000);
+        standby.link.now(FakeLink.Trouble.NONE);
+        requireNoPassByAWaiver(id);
+    }
+
+    @Test
     void the_answer_to_a_breakdown_does_not_cover_an_overload() {
         users.failing = 1;
         RolloutId id = asks();
