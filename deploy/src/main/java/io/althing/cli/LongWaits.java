@@ -19,8 +19,9 @@ final class LongWaits {
     private static final Set<String> ANNOUNCED = Set.of("finished-here", "not-running", "approval");
     /** Most other waits end sooner, and are not worth a line then. */
     private static final Duration LASTING = Duration.ofSeconds(15);
-    /** The event of a pause offers an abort without this. */
-    private static final String COST_OF_ABORT = "An abort also undoes";
+    /** The event of a pause offers a waiver and an abort without these. */
+    private static final Pattern CAUTION = Pattern
+            .compile("^Before you answer, .*?agent's view|An abort also undoes.*$");
     private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
     private final LongSupplier nanoClock;
@@ -50,8 +51,8 @@ final class LongWaits {
             if (!ANNOUNCED.contains(rule) && (RULES.contains(rule) || detail.startsWith(region + " is frozen ")
                     || now - all.get(key) >= LASTING.toNanos())) {
                 lines.put(key, detail);
-            } else if (rule.equals("not-running") && shownState.equals("paused") && detail.contains(COST_OF_ABORT)) {
-                lines.put(key, detail.substring(detail.indexOf(COST_OF_ABORT)));
+            } else if (rule.equals("not-running") && shownState.equals("paused")) {
+                CAUTION.matcher(detail).results().forEach(caution -> lines.put(key + caution.group(), caution.group()));
             }
         });
         firstSeen = all;

@@ -36,11 +36,13 @@ class LongWaitsTest {
     }
 
     @Test
-    void of_a_pause_only_the_cost_of_an_abort_is_told_once_the_pause_is_shown() {
+    void of_a_pause_only_the_cautions_are_told_once_the_pause_is_shown() {
         assertThat(told(0, "not-running", "paused; abort ID. An abort also undoes the promotion in ap")).isEmpty();
         shownState = "paused";
         assertThat(told(0, "not-running", "paused; abort ID. An abort also undoes the promotion in ap"))
                 .containsExactly("An abort also undoes the promotion in ap");
+        assertThat(told(0, "not-running", "Before you answer, read b: it has one agent's view. the rollout is paused"))
+                .containsExactly("Before you answer, read b: it has one agent's view");
     }
 
     @Test
