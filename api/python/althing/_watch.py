@@ -36,13 +36,13 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Cal
     if unconfirmed or (until_monitored and rollout.state == "monitoring"):
         return False
     others = [region for region in rollout.regions if not _serves(targets.get(region, {}), rollout)]
-    for canary in (targets.get(region, {}).get("canary", {}) for region in others):
-        if canary.get("version") == rollout.version:
-            raise RolloutFailed(
-                f"the rollout succeeded, but {rollout.model} {rollout.version} is not the stable version in {', '.join(others)};"
-                f" rollout {canary['rollout']} brings it back",
-                rollout,
-            )
+    canaries = [targets.get(region, {}).get("canary", {}) for region in others]
+    if canaries and all(canary.get("version") == rollout.version for canary in canaries):
+        raise RolloutFailed(
+            f"the rollout succeeded, but {rollout.model} {rollout.version} is not the stable version in {', '.join(others)};"
+            f" rollout {canaries[0]['rollout']} brings it back",
+            rollout,
+        )
     if others:
         raise RolloutFailed(
             f"the rollout succeeded, but {rollout.model} {rollout.version} is no longer served in {', '.join(others)};"

@@ -116,8 +116,11 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return started(client)
                 .or(() -> alike(client).map(rollout -> asked.because(Views.text(rollout, "reason"))).distinct()
                         .flatMap(before -> new FileRollout(path, before, file).started(client).stream()).findFirst())
-                .or(() -> alike(client).filter(rollout -> regions.containsAll(scope(rollout)) && regions.stream()
-                        .allMatch(region -> scope(rollout).contains(region) || leavesOut(client, region.value())))
+                .or(() -> alike(client)
+                        .filter(rollout -> (asked.regions().isEmpty() || regions.containsAll(scope(rollout)))
+                                && regions.stream()
+                                        .allMatch(region -> scope(rollout).contains(region)
+                                                || leavesOut(client, region.value())))
                         .findFirst());
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
@@ -20,14 +21,19 @@ final class RolloutResult {
     private RolloutResult() {}
 
     /** A rollout's record does not tell what was stopped, rolled back or rolled out after it. At least one region has to serve its version. */
-    static int stillServed(ApiClient client, JsonNode whole, String id, Predicate<String> excused) {
+    static int stillServed(ApiClient client, JsonNode whole, String id, Predicate<String> excused,
+            Consumer<String> progress) {
         String model = Views.text(whole.path("rollout"), "model");
         var served = new RolloutShares(whole.path("rollout"), RolloutShares.targets(client, whole));
         List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).sorted()
                 .toList();
         List<String> left = regions.stream().filter(region -> !served.meantFor(region, id)).toList();
-        List<String> others = left.equals(regions) ? left : left.stream().filter(excused.negate()).toList();
+        List<String> others = left.equals(regions)
+                ? left
+                : left.stream().filter(region -> served.servesAny(region) || !excused.test(region)).toList();
         if (others.isEmpty()) {
+            left.forEach(region -> progress
+                    .accept("warning: " + region + " was drained or removed, and serves nothing of " + model));
             return ExitCode.OK;
         }
         String where = " in " + String.join(", ", others);

@@ -55,11 +55,17 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
                         || Views.text(target.path("canary"), "rollout").equals(id));
     }
 
-    /** A rollout that has the version as its canary in one of these regions. */
+    /** The rollout that has the version as its canary in all these regions. */
     Optional<String> returningBy(List<String> regions) {
-        return targets.stream().filter(target -> regions.contains(Views.text(target, "region")))
+        List<String> rollouts = targets.stream().filter(target -> regions.contains(Views.text(target, "region")))
                 .map(target -> target.path("canary")).filter(canary -> isVersion(canary.path("version")))
-                .map(canary -> Views.text(canary, "rollout")).findFirst();
+                .map(canary -> Views.text(canary, "rollout")).toList();
+        return rollouts.stream().findFirst().filter(first -> rollouts.size() == regions.size());
+    }
+
+    boolean servesAny(String region) {
+        return targets.stream()
+                .anyMatch(target -> Views.text(target, "region").equals(region) && target.path("stable").isTextual());
     }
 
     /** The regions that were promoted and are no longer meant to serve the version; none if the targets are not known. */

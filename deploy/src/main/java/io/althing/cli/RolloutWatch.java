@@ -79,7 +79,7 @@ final class RolloutWatch {
      * Whether it succeeded, as an exit code.
      *
      * @param untilMonitored whether to stay while regions monitor the version
-     * @param excused the regions that need not serve the version any more
+     * @param excused the regions that may have stopped serving the model
      */
     int run(ApiClient reader, boolean untilMonitored, Predicate<String> excused) {
         Supplier<ApiClient> all = cluster.following(reader);
@@ -124,7 +124,7 @@ final class RolloutWatch {
                                 + " --until-monitored");
                     }
                     return ended.get() == ExitCode.OK
-                            ? RolloutResult.stillServed(client, now.json(), rollout, excused)
+                            ? RolloutResult.stillServed(client, now.json(), rollout, excused, cluster::progress)
                             : RolloutResult.failure(cluster, now.json().path("rollout"));
                 }
                 requireReader();
@@ -144,7 +144,7 @@ final class RolloutWatch {
                     lastSeen = lastSeen.or(events::lastId);
                 }
             } catch (IOException e) {
-                if (!renewed) {
+                if (!renewed && confirmBy.stream().allMatch(end -> end - System.nanoTime() > 0)) {
                     cluster.progress("the event stream broke (" + e.getMessage() + "); opening it again");
                 }
             } catch (UserError e) {

@@ -91,8 +91,8 @@ class IdleRegionFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 0", "false, 1"})
-    void the_watch_of_a_file_does_not_fail_for_a_region_that_was_drained_since(boolean held, int exit)
+    @CsvSource({"true, null, 0", "false, null, 1", "true, \"v1\", 1"})
+    void the_watch_of_a_file_does_not_fail_for_a_region_that_was_drained_since(boolean held, String stable, int exit)
             throws IOException {
         us.answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200, "{\"items\": []}")
                 .answer("GET /v1/events?tags=false", 200, "").answer(EU, 200, "{\"paused\": " + held + "}")
@@ -102,7 +102,8 @@ class IdleRegionFilesTest {
                                  "parts": [{"region": "eu-west", "phase": "promoted"}, {"region": "us-east", "phase": "promoted"}]}""")
                 .answer("GET /v1/models/digits/serving", 200,
                         """
-                                {"items": [{"region": "eu-west"}, {"region": "us-east", "stable": "v2", "confirmed": true}]}""");
+                                {"items": [{"region": "eu-west", "stable": %s}, {"region": "us-east", "stable": "v2", "confirmed": true}]}"""
+                                .formatted(stable));
 
         assertThat(start(write("reason: nightly"), "--watch")).as(told.toString()).isEqualTo(exit);
     }
