@@ -1,5 +1,6 @@
 package io.althing.chaos.mixed;
 
+import io.althing.registry.FeatureLevel;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,13 +20,14 @@ final class Edits {
 
     private Edits() {}
 
-    /** Reads the edits that are shipped with the drill. */
+    /** Reads the edits that are shipped with the drill, in which {@code NEXT_LEVEL} stands for the level after this build's. */
     static Edits shipped() throws IOException {
         try (var in = Edits.class.getResourceAsStream("next-build.edits")) {
             if (in == null) {
                 throw new IOException("next-build.edits is missing");
             }
-            return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return parse(new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("NEXT_LEVEL",
+                    String.valueOf(FeatureLevel.ofBuild() + 1)));
         }
     }
 
