@@ -5,6 +5,7 @@ import io.althing.history.Difference;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
@@ -41,7 +42,7 @@ public record RegisterPage(PageLayout layout, ModelName model, long created, Opt
         return versions.max(Comparator.comparing(ModelVersion::createdAt));
     }
 
-    /** Of each region that serves nothing now: its last stable version, and that of the last rollout if it took a step there. */
+    /** Of each region that serves nothing now: its last stable version, and that of the last rollout if it had users there until the stop. */
     static Stream<ModelVersion> stopped(RegistryState state, ModelName name) {
         Optional<Rollout> last = state.get(Table.LATEST_ROLLOUTS, name.value())
                 .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()));
@@ -51,7 +52,9 @@ public record RegisterPage(PageLayout layout, ModelName model, long created, Opt
                                 .max(Comparator.comparingLong(Served::lastIndex)).map(Served::version).stream(),
                         last.filter(
                                 rollout -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), target.region()))
-                                        .filter(part -> part.step() >= 0).isPresent())
+                                        .filter(part -> part.step() >= 0 && part.revision() >= target.index()
+                                                && part.recovery() == RegionRollout.Recovery.NONE)
+                                        .isPresent())
                                 .map(Rollout::version).stream()))
                 .flatMap(version -> state.get(Table.VERSIONS, Table.key(name, version)).stream());
     }

@@ -1,5 +1,6 @@
 package io.althing.console;
 
+import io.althing.history.Difference;
 import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
@@ -19,15 +20,29 @@ import java.util.stream.Stream;
  */
 record SchemaCheck(String warning) {
     static SchemaCheck of(RegistryState state, ModelName model, IoSchema typed) {
+        ModelName main = Segment.mainModel(state, model);
+        boolean segment = !main.equals(model);
         List<ModelVersion> present = RegisterPage.present(state, model).toList();
-        boolean segment = !Segment.mainModel(state, model).equals(model);
-        return new SchemaCheck(Stream.of(
-                segment ? besideMain(state, Segment.mainModel(state, model), typed) : Stream.<String>empty(),
-                present.stream().flatMap(served -> new InterfaceChange(served.ioSchema(), typed).summary()
-                        .map(breaks -> refused(served.version().value(), breaks)).stream()),
-                Stream.concat(present.stream(), segment ? Stream.empty() : RegisterPage.stopped(state, model))
-                        .flatMap(before -> forCallers(before, typed).stream()),
-                changedAdditions(state, model, typed)).flatMap(warnings -> warnings).findFirst().orElse(""));
+        List<ModelVersion> others = (segment ? RegisterPage.present(state, main) : RegisterPage.stopped(state, model))
+                .toList();
+        Optional<String> misfit = Stream.of(
+                present.stream()
+                        .flatMap(served -> breaks(served, typed).map(how -> refused(served.version().value(), how))),
+                segment
+                        ? besideMain(state, main, typed)
+                        : others.stream().flatMap(last -> breaks(last, typed)
+                                .map(how -> "Callers of " + last.version() + " may fail: " + how + ".")),
+                changedAdditions(state, model, typed)).flatMap(warnings -> warnings).findFirst();
+        Optional<String> order = Stream.concat(others.stream(), present.stream())
+                .filter(before -> reordered(before.ioSchema(), typed)).findFirst()
+                .map(before -> "Its outputs come in another order than those of " + before.model() + " "
+                        + before.version()
+                        + ". A rollout does not refuse that, and callers who read by position would get wrong values.");
+        return new SchemaCheck(String.join(" ", Stream.concat(misfit.stream(), order.stream()).toList()));
+    }
+
+    private static Stream<String> breaks(ModelVersion before, IoSchema typed) {
+        return new InterfaceChange(before.ioSchema(), typed).summary().stream();
     }
 
     private static String refused(String served, String why) {
@@ -43,24 +58,27 @@ record SchemaCheck(String warning) {
                         .stream());
     }
 
-    /** Callers go on sending an input of a version that was rolled back. */
+    /** Callers go on sending an input of a version that was rolled back, unless the stable version has it in another form. */
     private static Stream<String> changedAdditions(RegistryState state, ModelName model, IoSchema typed) {
-        return state.all(Table.TARGETS, model + "/").stream().flatMap(target -> target.additions().stream())
-                .flatMap(added -> added.inputs().stream())
-                .filter(old -> typed.inputs().stream().anyMatch(input -> input.name().equals(old.name())
-                        && !(input.datatype().equals(old.datatype()) && input.shape().equals(old.shape()))))
+        return state.all(Table.TARGETS, model + "/").stream().flatMap(target -> {
+            List<String> served = Difference.toBeReplaced(state, target)
+                    .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version)))
+                    .map(version -> names(version.ioSchema().inputs())).orElse(List.of());
+            return target.additions().orElse(IoSchema.EMPTY).inputs().stream()
+                    .filter(old -> !served.contains(old.name()));
+        }).filter(old -> typed.inputs().stream().anyMatch(input -> input.name().equals(old.name())
+                && !(input.datatype().equals(old.datatype()) && input.shape().equals(old.shape()))))
                 .map(old -> "Callers may still send input '" + old.name() + "' as " + old.datatype() + old.shape()
                         + ", and would fail; give it another name.");
     }
 
-    private static Optional<String> forCallers(ModelVersion before, IoSchema typed) {
-        String name = before.version().value();
-        List<IoSchema.Tensor> outputs = before.ioSchema().outputs();
-        return new InterfaceChange(before.ioSchema(), typed).summary()
-                .map(breaks -> "Callers of " + name + " may fail: " + breaks + ".")
-                .or(() -> typed.outputs().stream().filter(outputs::contains).toList().equals(outputs)
-                        ? Optional.empty()
-                        : Optional.of("Its outputs come in another order than those of " + name
-                                + ". A rollout does not refuse that, and callers who read by position would get wrong values."));
+    private static boolean reordered(IoSchema before, IoSchema typed) {
+        List<String> old = names(before.outputs());
+        List<String> now = names(typed.outputs());
+        return !old.stream().filter(now::contains).toList().equals(now.stream().filter(old::contains).toList());
+    }
+
+    private static List<String> names(List<IoSchema.Tensor> tensors) {
+        return tensors.stream().map(IoSchema.Tensor::name).toList();
     }
 }

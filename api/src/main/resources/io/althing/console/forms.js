@@ -181,9 +181,10 @@ function fillWarning(schema, onnx) {
   const inputs = [schema?.inputs].flat().filter(input => input?.optional);
   const unfilled = onnx && inputs.find(({fill}) => (fill ?? null) === null);
   if (unfilled) return `${unfilled.name} is optional, and agents run an ONNX file only if it has a fill, such as "fill": "0".`;
-  const values = datatype => datatype === 'BOOL' ? /^(true|false)$/ : /INT/.test(datatype) ? /^-?(0|[1-9]\d*)$/ : /^(NaN|-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?)$/;
-  const odd = inputs.find(({datatype, fill}) => typeof fill === 'string' && datatype !== 'BYTES' && !values(datatype).test(fill));
-  return odd ? `Agents may not take the fill "${odd.fill}" of ${odd.name} as ${odd.datatype}; write it like "0", "0.5", "NaN" or "true".` : '';
+  const kinds = [[/^BOOL/, /^(true|false)$/, '"true" or "false"'], [/^UINT/, /^(0|[1-9]\d*)$/, 'a whole number of 0 or more'],
+    [/^INT/, /^-?(0|[1-9]\d*)$/, 'a whole number'], [/^B?FP?\d/, /^(NaN|-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?)$/, 'a number such as "0.5", or "NaN"']];
+  return inputs.flatMap(({name, datatype, fill}) => kinds.filter(([kind, values]) => kind.test(datatype) && typeof fill === 'string' && !values.test(fill))
+    .map(([, , wanted]) => `Agents may not take the fill "${fill}" of ${name} as ${datatype}; write ${wanted}.`)).join(' ');
 }
 
 // Browsers read no file that has changed since it was chosen, and keep its former size.

@@ -55,6 +55,16 @@ class SchemaCheckTest {
     }
 
     @Test
+    void a_canary_that_was_rolled_back_before_the_stop_is_not_what_was_served_last() {
+        canaryWith(tenure("FP32"));
+        town.does(Town.OPERATOR, new Command.RollbackModel(Town.DIGITS, Optional.of(new VersionId("wider")),
+                Optional.empty(), List.of(), "harm"));
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "harm"));
+
+        assertThat(warning(OUTPUT)).isEmpty();
+    }
+
+    @Test
     void an_added_input_does_not_return_with_another_datatype() {
         canaryWith(tenure("FP32"));
 
