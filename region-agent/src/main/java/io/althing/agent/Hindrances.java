@@ -47,6 +47,8 @@ final class Hindrances {
     private Room room = Room.UNKNOWN;
     /** Like {@link #room}, for the canary's failures that do not count. Its answers do, so it looks better than it is. */
     private Room excused = Room.UNKNOWN;
+    /** {@link #room} without those failures. */
+    private Room busy = Room.UNKNOWN;
     private Optional<String> missing = Optional.empty();
     private Optional<String> replaced = Optional.empty();
     private Optional<String> crossed = Optional.empty();
@@ -99,13 +101,15 @@ final class Hindrances {
         room = visits.map(room::plus).orElse(Room.UNKNOWN);
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
                 new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
+        busy = visits.map(busy::plusBusy).orElse(Room.UNKNOWN);
         breakdown.check(came, Optional.of(windows).filter(counts -> scraped && !placed));
         unvalued = came.unvalued().filter(lost -> failures.isEmpty());
         noteLatencies(Arm.STABLE, windows.stable());
         noteLatencies(Arm.CANARY, windows.canary());
         replaced = visits.stream().flatMap(known -> Stream.of(known.canaryInStep(), known.canaryVisits()))
                 .sorted(Comparator.comparingDouble(users -> -1.0 * users.replaced() / Math.max(1, users.arrivals())))
-                .flatMap(users -> replaced(users).stream()).findFirst();
+                .flatMap(count -> replaced(count, count.equals(came.canaryInStep()) ? "users" : "visits").stream())
+                .findFirst();
         replacedEarlier = replaced.isPresent() && came.canary().arrivals() == 0;
         crossed = came.crossed().copies() ? lateCopies(came.crossed()) : crossed(came.crossed());
         missing = lacking.or(this::withoutLatencies).or(this::hiddenFailures).or(room::lacking).or(() -> replaced)
@@ -182,11 +186,10 @@ final class Hindrances {
             all.put(Trouble.BREAKDOWN, monitoredFailures(totals).or(breakdown::found).orElse(""));
         }
         add.accept(Trouble.HIDDEN_FAILURES, hiddenFailures());
-        // the room counts hidden failures, too
-        add.accept(Trouble.OVERLOAD,
-                room.lacking().map(why -> room.canary().unanswered() > excused.canary().unanswered() ? why : ""));
-        add.accept(Trouble.BAD_OVERLOAD, overload(0.1));
-        add.accept(Trouble.SWAMPED, overload(0.5));
+        Room overload = excused.many() ? busy : room;
+        add.accept(Trouble.OVERLOAD, overload.lacking());
+        add.accept(Trouble.BAD_OVERLOAD, overload.lacking().filter(why -> overload.above(0.1)));
+        add.accept(Trouble.SWAMPED, overload.lacking().filter(why -> overload.above(0.5)));
         add.accept(Trouble.REPLACED_ANSWERS, replaced);
         add.accept(Trouble.CROSSED_USERS, crossed);
         add.accept(Trouble.USERS_OF_AN_OUTAGE, usersOfAnOutage());
@@ -195,10 +198,6 @@ final class Hindrances {
         add.accept(Trouble.NEGATIVE_VALUES, analysis.cutAtZero());
         add.accept(Trouble.OFF_GRID, analysis.offGrid());
         return all;
-    }
-
-    private Optional<String> overload(double share) {
-        return Optional.of("").filter(sameWords -> room.above(share) || excused.above(share));
     }
 
     private Optional<String> monitoredFailures(Check.Totals totals) {
@@ -291,13 +290,13 @@ final class Hindrances {
     }
 
     /** Asked of users and of visits: regular users visit in every check, and would hide those who had stable's answer. */
-    private Optional<String> replaced(Visits.Count users) {
+    private Optional<String> replaced(Visits.Count users, String noun) {
         long replaced = users.replaced();
         return replaced >= FEW && replaced * USERS_PER_REPLACED > users.arrivals()
                 && Gating.needs(subject.policy(), MetricNames.Source.BUSINESS)
                         ? Optional.of("the canary is too slow or fails too often to be judged by business metrics: "
                                 + replaced + " of its "
-                                + users.arrivals() + " users got the stable version's answer;"
+                                + users.arrivals() + " " + noun + " got the stable version's answer;"
                                 + " mend it, or give these metrics dryRun")
                         : Optional.empty();
     }

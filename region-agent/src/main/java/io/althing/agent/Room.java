@@ -26,6 +26,12 @@ record Room(Visits.Count stable, Visits.Count canary, long run) {
                 (fades ? half(canary) : canary).plus(check.canary()), longer);
     }
 
+    /** Like {@link #plus}, without the canary's failures that do not count. */
+    Room plusBusy(Visits check) {
+        return plus(new Visits(check.stable(), new Visits.Count(check.canary().arrivals(),
+                Math.max(0, check.canary().unanswered() - check.canary().excused()))));
+    }
+
     private static Visits.Count half(Visits.Count count) {
         return new Visits.Count(count.arrivals() / 2, count.unanswered() / 2);
     }
