@@ -109,10 +109,10 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
      * The rollout that the file has started, also while its reason was broken into other lines. The name that the file had then is not recorded, so
      * any rollout with its version, reason and regions counts.
      *
-     * @param all the cluster's regions
+     * @param known the regions of the endpoints, which may be fewer than the cluster's
      */
-    Optional<JsonNode> startedInAnyLayout(ApiClient client, List<Region> all) {
-        Set<Region> regions = Set.copyOf(asked.regions().isEmpty() ? all : asked.regions());
+    Optional<JsonNode> startedInAnyLayout(ApiClient client, List<Region> known) {
+        Set<Region> regions = Set.copyOf(asked.regions().isEmpty() ? allRegions(client, known) : asked.regions());
         return started(client)
                 .or(() -> alike(client).map(rollout -> asked.because(Views.text(rollout, "reason"))).distinct()
                         .flatMap(before -> new FileRollout(path, before, file).started(client).stream()).findFirst())
@@ -122,6 +122,13 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
                                         .allMatch(region -> scope(rollout).contains(region)
                                                 || leavesOut(client, region.value())))
                         .findFirst());
+    }
+
+    private static List<Region> allRegions(ApiClient client, List<Region> known) {
+        ApiResponse answer = client.send(ApiRequest.get("/v1/regions"));
+        return answer.ok()
+                ? answer.json().path("items").valueStream().map(each -> new Region(Views.text(each, "region"))).toList()
+                : known;
     }
 
     /** Whether the file does not ask for the region now: it names none, and this one is on hold, absent or removed. */

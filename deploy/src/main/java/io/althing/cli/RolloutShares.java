@@ -63,9 +63,11 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
         return rollouts.stream().findFirst().filter(first -> rollouts.size() == regions.size());
     }
 
+    /** By its target, or by its last report. */
     boolean servesAny(String region) {
         return targets.stream()
-                .anyMatch(target -> Views.text(target, "region").equals(region) && target.path("stable").isTextual());
+                .anyMatch(target -> Views.text(target, "region").equals(region)
+                        && (target.path("stable").isTextual() || target.path("actual").path("stable").isTextual()));
     }
 
     /** The regions that were promoted and are no longer meant to serve the version; none if the targets are not known. */

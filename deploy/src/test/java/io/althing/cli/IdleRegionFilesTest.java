@@ -91,7 +91,8 @@ class IdleRegionFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, null, 0", "false, null, 1", "true, \"v1\", 1"})
+    @CsvSource({"true, null, 0", "false, null, 1", "true, \"v1\", 1",
+            "true, 'null, \"actual\": {\"stable\": \"v2\"}', 1"})
     void the_watch_of_a_file_does_not_fail_for_a_region_that_was_drained_since(boolean held, String stable, int exit)
             throws IOException {
         us.answer("GET /v1/models/digits/serving?consistency=linearizable&pageSize=1000", 200, "{\"items\": []}")
