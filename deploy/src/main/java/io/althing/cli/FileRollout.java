@@ -17,6 +17,7 @@ import io.althing.registry.Region;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,16 +113,17 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
      * @param known the regions of the endpoints, which may be fewer than the cluster's
      */
     Optional<JsonNode> startedInAnyLayout(ApiClient client, List<Region> known) {
-        Set<Region> regions = Set.copyOf(asked.regions().isEmpty() ? allRegions(client, known) : asked.regions());
         return started(client)
                 .or(() -> alike(client).map(rollout -> asked.because(Views.text(rollout, "reason"))).distinct()
                         .flatMap(before -> new FileRollout(path, before, file).started(client).stream()).findFirst())
-                .or(() -> alike(client)
-                        .filter(rollout -> (asked.regions().isEmpty() || regions.containsAll(scope(rollout)))
-                                && regions.stream()
-                                        .allMatch(region -> scope(rollout).contains(region)
-                                                || leavesOut(client, region.value())))
-                        .findFirst());
+                .or(() -> alike(client).filter(rollout -> hasItsRegions(client, scope(rollout), known)).findFirst());
+    }
+
+    private boolean hasItsRegions(ApiClient client, Collection<Region> scope, List<Region> known) {
+        return asked.regions().isEmpty()
+                ? allRegions(client, known).stream()
+                        .allMatch(region -> scope.contains(region) || leavesOut(client, region.value()))
+                : Set.copyOf(asked.regions()).equals(Set.copyOf(scope));
     }
 
     private static List<Region> allRegions(ApiClient client, List<Region> known) {
