@@ -17,7 +17,6 @@ import io.althing.registry.Region;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +37,7 @@ import java.util.stream.StreamSupport;
 record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     private static final int MISSING = 404;
     private static final String ROLLED_BACK = "model-rolled-back";
+    private static final List<String> JOINS = List.of("region-added", "region-released", "region-returned");
     static final Set<String> ADVANCING = Set.of("awaiting-approval", "running", "paused");
 
     FileRollout(Path path, RequestedRollout asked, Blob file) {
@@ -109,28 +109,28 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     /**
      * The rollout that the file has started, also while its reason was broken into other lines. The name that the file had then is not recorded, so
      * any rollout with its version, reason and regions counts.
-     *
-     * @param known the regions of the endpoints, which may be fewer than the cluster's
      */
-    Optional<JsonNode> startedInAnyLayout(ApiClient client, List<Region> known) {
+    Optional<JsonNode> startedInAnyLayout(ApiClient client) {
         return started(client)
                 .or(() -> alike(client).map(rollout -> asked.because(Views.text(rollout, "reason"))).distinct()
                         .flatMap(before -> new FileRollout(path, before, file).started(client).stream()).findFirst())
-                .or(() -> alike(client).filter(rollout -> hasItsRegions(client, scope(rollout), known)).findFirst());
+                .or(() -> alike(client).filter(rollout -> hasItsRegions(client, rollout)).findFirst());
     }
 
-    private boolean hasItsRegions(ApiClient client, Collection<Region> scope, List<Region> known) {
-        return asked.regions().isEmpty()
-                ? allRegions(client, known).stream()
-                        .allMatch(region -> scope.contains(region) || leavesOut(client, region.value()))
-                : Set.copyOf(asked.regions()).equals(Set.copyOf(scope));
+    /** No record says whether a rollout named its regions, so one that lacks only those that it may have had to leave out named none. */
+    private boolean hasItsRegions(ApiClient client, JsonNode rollout) {
+        Set<Region> scope = scope(rollout);
+        if (!asked.regions().isEmpty()) {
+            return Set.copyOf(asked.regions()).equals(scope);
+        }
+        List<String> lacking = regions(client).filter(region -> !scope.contains(new Region(region))).toList();
+        return lacking.isEmpty()
+                || joinedSince(client, Instant.parse(Views.text(rollout, "requestedAt"))).containsAll(lacking);
     }
 
-    private static List<Region> allRegions(ApiClient client, List<Region> known) {
-        ApiResponse answer = client.send(ApiRequest.get("/v1/regions"));
-        return answer.ok()
-                ? answer.json().path("items").valueStream().map(each -> new Region(Views.text(each, "region"))).toList()
-                : known;
+    private static List<String> joinedSince(ApiClient client, Instant time) {
+        return JOINS.stream().flatMap(type -> events(client, type, "&since=" + time).stream())
+                .map(event -> Views.text(event, "region")).toList();
     }
 
     /** Whether the file does not ask for the region now: it names none, and this one is on hold, absent or removed. */
@@ -181,8 +181,11 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
 
     /** The events of one type in the audit entries that speak of the model. */
     List<JsonNode> eventsSince(ApiClient client, String type, Instant time) {
-        String first = "/v1/audit/entries?consistency=linearizable&event=" + type + "&model=" + asked.model()
-                + "&since=" + time;
+        return events(client, type, "&model=" + asked.model() + "&since=" + time);
+    }
+
+    private static List<JsonNode> events(ApiClient client, String type, String filter) {
+        String first = "/v1/audit/entries?consistency=linearizable&event=" + type + filter;
         List<JsonNode> events = new ArrayList<>();
         Optional<String> next = Optional.of(first);
         while (next.isPresent()) {

@@ -63,12 +63,12 @@ final class RolloutCommands {
             if (file.isPresent() && model.isEmpty() && regions.isEmpty() && reason.isEmpty()) {
                 FileRollout named = FileRollout.read(file.get());
                 sent = Optional.of(named);
-                Optional<JsonNode> before = named.startedInAnyLayout(operator, cluster.endpoints().names());
+                Optional<JsonNode> before = named.startedInAnyLayout(operator);
                 if (before.isPresent() && !cluster.json()) {
                     cluster.progress("nothing was started, since this file has started its rollout before;"
                             + " to start another: " + named.command());
                 }
-                return before.orElseGet(() -> start(named, operator));
+                return before.orElseGet(() -> start(cluster, named, operator));
             }
             if (file.isPresent() || version.isEmpty()) {
                 throw UserError.usage("name MODEL and VERSION, or -f FILE alone, which says all that is to be known");
@@ -79,7 +79,7 @@ final class RolloutCommands {
             return operator.need(ApiRequest.post("/v1/rollouts", body).withKey(UUID.randomUUID().toString())).json();
         }
 
-        private static JsonNode start(FileRollout named, ApiClient operator) {
+        private static JsonNode start(ClusterOptions cluster, FileRollout named, ApiClient operator) {
             Optional<String> quarantine = named.quarantine(operator);
             if (quarantine.isPresent() && named.reasonIsUsed(operator)) {
                 throw new UserError(ExitCode.REFUSED, named.path() + " " + named.heldBy(quarantine.get()));
@@ -89,7 +89,11 @@ final class RolloutCommands {
                 throw new UserError(ExitCode.REFUSED,
                         named.path() + " " + named.heldByStop(stopped, "run `" + named.command() + "`"));
             }
-            return named.start(operator);
+            JsonNode rollout = named.start(operator);
+            if (named.asked().regions().isEmpty()) {
+                warnOfIdle(cluster, operator);
+            }
+            return rollout;
         }
     }
 

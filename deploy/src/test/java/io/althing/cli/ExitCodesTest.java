@@ -207,8 +207,10 @@ class ExitCodesTest {
                 + " metadata: {name: m}, spec: {model: m, version: v1, reason: better}}").toString();
         String rollouts = "GET /v1/rollouts?consistency=linearizable&model=m";
         us.answer("POST /v1/rollouts", 201, "{}")
+                .answer("GET /v1/regions", 200, "{\"items\": [{\"region\": \"us-east\"}]}")
                 .answer("GET /v1/models/m/versions/v1", 200, "{\"quarantine\": \"bad\"}")
-                .answer(rollouts, 200, "{\"items\": [{\"version\": \"v1\", \"reason\": \"better\"}]}");
+                .answer(rollouts, 200,
+                        "{\"items\": [{\"version\": \"v1\", \"reason\": \"better\", \"requestedAt\": \"2027-01-04T10:00:00Z\"}]}");
         assertThat(run("rollout", "start", "-f", file)).isEqualTo(ExitCode.REFUSED);
         assertThat(told.toString()).contains("give the file a new reason");
         us.answer(rollouts, 200, "{\"items\": [{\"version\": \"v1\", \"reason\": \"another\"}]}");

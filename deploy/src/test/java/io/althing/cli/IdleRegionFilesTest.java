@@ -133,16 +133,60 @@ class IdleRegionFilesTest {
         assertThat(told.toString()).contains("started rollout");
     }
 
+    private void regions(boolean held) {
+        us.answer("GET /v1/regions", 200,
+                "{\"items\": [{\"region\": \"us-east\"}, {\"region\": \"eu-west\", \"paused\": %s}]}".formatted(held));
+    }
+
+    private void startedByHandInAmerica() {
+        us.answer(ROLLOUTS, 200, """
+                {"items": [{"id": "BY-HAND", "version": "v2", "reason": "nightly", "scope": ["us-east"],
+                            "state": "aborted", "requestedAt": "2027-01-04T10:00:00Z"}]}""");
+    }
+
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 1"})
     void a_rollout_that_left_out_only_a_held_region_counts_as_the_file_s(boolean held, int requests)
             throws IOException {
-        us.answer(EU, 200, "{\"paused\":" + held + "}").answer(ROLLOUTS, 200,
-                """
-                        {"items": [{"id": "BY-HAND", "version": "v2", "reason": "nightly", "scope": ["us-east"], "state": "aborted"}]}""");
+        regions(held);
+        startedByHandInAmerica();
 
         start(write("reason: nightly"));
 
         assertThat(requests()).as(told.toString()).isEqualTo(requests);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"region-released, eu-west, 0", "region-returned, eu-west, 0", "region-added, eu-west, 0",
+            "region-released, us-east, 1"})
+    void a_region_that_joins_later_does_not_make_a_file_start_again(String event, String region, int requests)
+            throws IOException {
+        regions(false);
+        startedByHandInAmerica();
+        us.answer("GET /v1/audit/entries?consistency=linearizable&event=" + event + "&since=2027-01-04T10:00:00Z", 200,
+                "{\"items\": [{\"entry\": {\"events\": [{\"type\": \"%s\", \"region\": \"%s\"}]}}]}".formatted(event,
+                        region));
+
+        start(write("reason: nightly"));
+
+        assertThat(requests()).as(told.toString()).isEqualTo(requests);
+    }
+
+    @Test
+    void a_file_starts_nothing_while_the_cluster_does_not_tell_its_regions() throws IOException {
+        us.answer("GET /v1/regions", 403, "{}");
+        startedByHandInAmerica();
+
+        assertThat(start(write("reason: nightly"))).isNotZero();
+        assertThat(requests()).isZero();
+    }
+
+    @Test
+    void a_file_s_rollout_warns_of_the_region_that_it_leaves_out() throws IOException {
+        regions(true);
+
+        start(write("reason: nightly"));
+
+        assertThat(told.toString()).contains("eu-west is absent or on hold, so the rollout leaves it out");
     }
 }

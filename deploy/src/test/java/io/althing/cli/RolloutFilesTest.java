@@ -41,7 +41,7 @@ class RolloutFilesTest {
 
     RolloutFilesTest() throws IOException {
         us = new FakeRegion("us-east").answer("POST /v1/rollouts", 201, "{\"id\":\"" + ID + "\"}").answer(ROLLOUTS,
-                200, "{\"items\":[]}");
+                200, "{\"items\":[]}").answer("GET /v1/regions", 200, "{\"items\":[{\"region\":\"us-east\"}]}");
         endpoints = FakeRegion.endpoints(us);
     }
 
@@ -253,7 +253,7 @@ class RolloutFilesTest {
             throws IOException {
         start("-f", write("digits", "v2", PLAIN).toString());
         ObjectNode rollout = (ObjectNode) requests().getLast();
-        rollout.putArray("scope").add(had);
+        rollout.put("requestedAt", "2027-01-04T10:00:00Z").putArray("scope").add(had);
         us.answer(ROLLOUTS, 200, "{\"items\":[" + rollout + "]}");
 
         start("-f", write("2026-digits", "v2", PLAIN).toString());
