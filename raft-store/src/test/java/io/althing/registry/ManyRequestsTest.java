@@ -38,6 +38,17 @@ class ManyRequestsTest {
     }
 
     @Test
+    void a_refusal_names_the_queue_although_one_of_its_regions_is_frozen() {
+        RolloutId queued = request(1);
+        RolloutId refused = request(2);
+        freeze("a1", Town.EU);
+        approve(queued);
+        town.advance(town.rollout(Town.V2), Town.AP);
+
+        assertThat(approve(refused).toString()).contains("so 2 must end first; those of a1 have not begun");
+    }
+
+    @Test
     void twenty_frozen_rollouts_wait_beyond_the_limit() {
         List<RolloutId> requests = IntStream.range(0, 22).mapToObj(this::request).toList();
         freeze("a*");
@@ -73,10 +84,10 @@ class ManyRequestsTest {
         assertThat(waits(other)).isEmpty();
     }
 
-    private FreezeId freeze(String models) {
+    private FreezeId freeze(String models, Region... regions) {
         var id = new FreezeId(town.ulid());
         town.does(Town.OPERATOR,
-                new FreezeRollouts(id, Town.NOON.plusSeconds(86_400), List.of(), List.of(models), "sale"));
+                new FreezeRollouts(id, Town.NOON.plusSeconds(86_400), List.of(regions), List.of(models), "sale"));
         return id;
     }
 

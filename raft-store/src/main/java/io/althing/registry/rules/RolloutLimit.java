@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Freeze;
 import io.althing.registry.Outcome;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 
 /** The global policy's {@code maxConcurrentRollouts}. */
 final class RolloutLimit {
+    private static final String RULE = "too-many-rollouts";
     /** So many may run before any policies are agreed. Only first versions can then, and no agent analyses those. */
     private static final int FIRST_VERSIONS = 100;
     /** So many rollouts may wait for a freeze beyond the limit. Every plan reads them, and a validation loads their versions. */
@@ -49,7 +51,7 @@ final class RolloutLimit {
         }
         return running < most
                 ? Optional.empty()
-                : Optional.of(DecisionContext.notNow("too-many-rollouts",
+                : Optional.of(DecisionContext.notNow(RULE,
                         running + " rollouts are in flight and global.yaml allows " + most
                                 + queue(context, running - most + 1) + remedy));
     }
@@ -57,9 +59,19 @@ final class RolloutLimit {
     /** Ending one of those that have begun would only let a queued one take its place. */
     private static String queue(DecisionContext context, long toEnd) {
         RegistryState state = context.state();
-        String queued = approved(state).filter(rollout -> wait(state, rollout).isPresent() && !frozen(context, rollout))
+        String queued = approved(state)
+                .filter(rollout -> wait(state, rollout).isPresent() && !heldByFreeze(context, rollout))
                 .limit(MOST_FROZEN).map(rollout -> rollout.model().value()).collect(Collectors.joining(", "));
         return queued.isEmpty() ? "" : ", so " + toEnd + " must end first; those of " + queued + " have not begun";
+    }
+
+    /** Whether it is frozen, and no region would begin it as soon as there is room. */
+    private static boolean heldByFreeze(DecisionContext context, Rollout rollout) {
+        var now = new Clock(context.at().time(), context.agreed());
+        return frozen(context, rollout)
+                && !(context.follows(FeatureLevel.QUEUED_BESIDE_FREEZE) && rollout.scope().stream()
+                        .flatMap(region -> StepGates.next(context.state(), rollout.id(), region, now).stream())
+                        .anyMatch(wait -> wait.rule().equals(RULE)));
     }
 
     private static boolean frozen(DecisionContext context, Rollout rollout) {
@@ -75,14 +87,14 @@ final class RolloutLimit {
         long running = approved(state).filter(other -> begun(state, other)).count();
         return running < most(state)
                 ? Optional.empty()
-                : StepGates.wait("too-many-rollouts",
+                : StepGates.wait(RULE,
                         "waits for one of `althing rollout list --active` to end, since maxConcurrentRollouts is "
                                 + most(state));
     }
 
     private static long frozenBeforeFirstStep(DecisionContext context) {
         RegistryState state = context.state();
-        return approved(state).filter(rollout -> !begun(state, rollout) && frozen(context, rollout))
+        return approved(state).filter(rollout -> !begun(state, rollout) && heldByFreeze(context, rollout))
                 .limit(MOST_FROZEN).count();
     }
 
