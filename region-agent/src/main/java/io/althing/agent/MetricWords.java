@@ -3,6 +3,7 @@ package io.althing.agent;
 import io.althing.canary.Effect;
 import io.althing.registry.MetricRule;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,9 +23,11 @@ final class MetricWords {
 
     private MetricWords() {}
 
-    /** What each metric shows and how sure that is, then what else was seen; as many as fit after the caveat. */
+    /** What each metric shows and how sure that is, the troubled ones first, then what else was seen; as many as fit after the caveat. */
     static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
+                .sorted(Comparator
+                        .comparing(metric -> !(metric.failed() || Signals.worse(metric) || Signals.unsettled(metric))))
                 .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)
                         + (Signals.unsettled(metric) ? ", too few users to tell" : "")
                         + (Signals.diluted(metric) ? " on average over the whole rollout" : "")));

@@ -17,7 +17,7 @@ record SharedAlpha(int agents) {
     CanarySettings of(CanarySettings whole) {
         return agents == 1
                 ? whole
-                : new CanarySettings(new Alpha(of(whole.alpha().rollback()), of(whole.alpha().promote())),
+                : new CanarySettings(new Alpha(of(whole.alpha().rollback()), of(whole.alpha().promote()), agents),
                         whole.minSampleSize(), whole.maxDuration(), whole.metrics(), whole.tuning());
     }
 

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** What hints at harm before the evidence suffices: each hint with its figures, for the policy to react to. */
 final class Signals {
+    /** A tenth of a point: beside a stable version without failures, any share of its rate is 0. */
+    private static final double SMALLEST_LARGE_RATE = 0.001;
+
     /** Without a difference, evidence as strong turns up in fewer than one of a thousand rollouts. */
     private static final double STRONG = StrictMath.log(1_000);
     private static final int ENOUGH_CHECKS = 20;
@@ -125,11 +128,13 @@ final class Signals {
                 || metric.rule().promoteWithin().filter(margin -> beyond(metric, allowed(metric, margin))).isPresent();
     }
 
-    /** Whether the estimate is a loss beyond the margins, or of a tenth where there are none, while its interval allows that nothing is lost. */
+    /** Whether the estimate is a loss beyond its margin, or of a tenth where there are none, while its interval allows that nothing is lost. */
     static boolean unsettled(AgentStatus.Metric metric) {
-        double margin = Math.max(allowed(metric),
-                metric.rule().promoteWithin().map(within -> allowed(metric, within)).orElse(0.0));
-        double large = margin > 0 ? margin : Math.abs(stable(metric)) / 10;
+        double margin = metric.rule().promoteWithin().map(within -> allowed(metric, within))
+                .filter(within -> within > 0)
+                .orElseGet(() -> allowed(metric));
+        double least = metric.rule().kind() == MetricRule.Kind.RATE ? SMALLEST_LARGE_RATE : 0;
+        double large = margin > 0 ? margin : Math.max(least, Math.abs(stable(metric)) / 10);
         return !metric.failed() && !beyond(metric, 0)
                 && metric.effect().filter(effect -> loss(metric.rule(), effect.estimateValue()) > large).isPresent();
     }

@@ -9,8 +9,10 @@ import java.math.BigDecimal;
  *            chance to take back a harmless canary
  * @param promote
  *            chance to promote a canary harmful beyond {@code promoteWithin}
+ * @param shares
+ *            how many analyses have such a share of one policy's probabilities; people are told the policy's
  */
-public record Alpha(BigDecimal rollback, BigDecimal promote) {
+public record Alpha(BigDecimal rollback, BigDecimal promote, int shares) {
 
     /** One in a hundred and one in twenty. */
     public static final Alpha STANDARD = new Alpha(new BigDecimal("0.01"), new BigDecimal("0.05"));
@@ -18,6 +20,10 @@ public record Alpha(BigDecimal rollback, BigDecimal promote) {
     public Alpha {
         check("alpha.rollback", rollback);
         check("alpha.promote", promote);
+    }
+
+    public Alpha(BigDecimal rollback, BigDecimal promote) {
+        this(rollback, promote, 1);
     }
 
     private static void check(String field, BigDecimal value) {

@@ -52,7 +52,7 @@ final class EffectSize {
         double low = Math.max(estimate - (up ? better : worse), -atMost(Math.max(stable, -estimate)));
         double high = Math.min(estimate + (up ? worse : better), atMost(Math.max(1 - stable, estimate)));
         double unit = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
-        return Optional.of(Effect.between(estimate * unit, low * unit, high * unit));
+        return Optional.of(Effect.between(estimate * unit, Math.max(-1, low) * unit, Math.min(1, high) * unit));
     }
 
     /** The upper end for a mean of the stable version, as a share of the scale. It is above 0, so it never makes a difference look certain. */

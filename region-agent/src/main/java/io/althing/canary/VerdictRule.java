@@ -101,7 +101,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 : "";
         String reason = its.name() + " is worse than allowed (" + seen + brokenSlo(its, counts) + scope
                 + "); were the canary harmless, evidence like this would turn up in fewer than 1 of "
-                + evidence.peak().oneIn() + " rollouts";
+                + harmOneIn() + " rollouts";
         return new Verdict.Rollback(reason, its.name(), its.standing().role() == Standing.Role.CRITICAL);
     }
 
@@ -134,7 +134,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     }
 
     private String missing(List<String> open, boolean enough) {
-        String harm = "highest evidence of harm: 1 in " + evidence.peak().oneIn() + ", needs 1 in "
+        String harm = "highest evidence of harm: 1 in " + harmOneIn() + ", needs 1 in "
                 + inverse(settings.alpha().rollback());
         String safety = open.isEmpty() ? "" : "; not yet shown to be within the margin: " + String.join(", ", open);
         String samples = enough
@@ -144,8 +144,12 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         return harm + safety + samples;
     }
 
-    private static String inverse(BigDecimal alpha) {
-        return Long.toString(Math.round(1 / alpha.doubleValue()));
+    private String harmOneIn() {
+        return LogWealth.of(evidence.peak().toDouble() - StrictMath.log(settings.alpha().shares())).oneIn();
+    }
+
+    private String inverse(BigDecimal alpha) {
+        return Long.toString(Math.round(1 / alpha.doubleValue() / settings.alpha().shares()));
     }
 
     private static LogWealth bound(BigDecimal alpha) {

@@ -10,6 +10,8 @@ import io.althing.registry.MetricRule;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,6 +44,47 @@ class MetricWordsTest {
                 .isEqualTo(words);
         assertThat(MetricWords.figures(Optional.empty(), List.of(failed), Optional.empty()))
                 .as("once its harm is proven").doesNotContain("too few");
+    }
+
+    /** An error rate that is higher on the canary by so many points, give or take twice that; stable has no errors. */
+    private static AgentStatus.Metric errors(String name, double points, Boundary rollbackBeyond,
+            Optional<Boundary> promoteWithin) {
+        var rule = new MetricRule(name, MetricRule.Kind.RATE, Optional.empty(), MetricRule.Bad.INCREASE,
+                Optional.of(rollbackBeyond), promoteWithin, Optional.empty(), BigDecimal.ONE, Optional.empty(),
+                MetricRule.Mode.MINOR);
+        long estimate = Math.round(points * 1e7);
+        return new AgentStatus.Metric(rule, new MetricCounts(name, ArmCounts.rate(20, 3), ArmCounts.rate(200, 0)),
+                Optional.of(new Effect(estimate, -estimate, 3 * estimate)), false);
+    }
+
+    private static Boundary points(int points) {
+        return new Boundary.Absolute(BigDecimal.valueOf(points, 2));
+    }
+
+    private static String figures(List<AgentStatus.Metric> metrics) {
+        return MetricWords.figures(Optional.empty(), metrics, Optional.empty());
+    }
+
+    @Test
+    void a_loss_beyond_what_may_be_promoted_is_large_even_if_no_rollback_would_follow() {
+        assertThat(figures(List.of(errors("errors", 15, points(50), Optional.of(points(2))))))
+                .contains("too few users");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.013, false", "2, true"})
+    void beside_a_version_without_errors_not_every_loss_is_large(double points, boolean large) {
+        var metric = errors("errors", points, new Boundary.Ratio(new BigDecimal("1.5")), Optional.empty());
+
+        assertThat(figures(List.of(metric)).contains("too few users")).isEqualTo(large);
+    }
+
+    @Test
+    void the_bad_one_of_many_metrics_is_not_cut_off() {
+        assertThat(figures(IntStream.rangeClosed(1, 40)
+                .mapToObj(number -> errors("errors_" + number, number == 40 ? 15 : 1, points(2), Optional.empty()))
+                .toList()))
+                .startsWith("errors_40 +15.00 points").hasSizeLessThanOrEqualTo(1_000);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.journal.Outbox;
 import io.althing.registry.Command;
+import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionAgents;
@@ -198,8 +199,11 @@ class SeveralAgentsTest {
 
         RolloutId id = canary(World.V2, World.AP);
         world.passes(1_000);
-        assertThat(b.status().analyses().getFirst().state().words()).contains("needs 1 in 200");
+        assertThat(b.status().analyses().getFirst().state().words()).contains("needs 1 in 100");
         reaches(id, Rollout.State.RECOVERED);
+        var vote = world.events(Event.VoteCast.class).getFirst().vote();
+        assertThat(vote.basis()).contains("fewer than 1 of " + vote.evidence().rollback().oneIn() + " rollouts");
+        assertThat(vote.evidence().rollback().toDouble()).isGreaterThanOrEqualTo(Math.log(100));
         assertThat(world.serves(World.AP, World.V1)).isTrue();
     }
 

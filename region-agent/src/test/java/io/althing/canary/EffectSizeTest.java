@@ -20,6 +20,20 @@ class EffectSizeTest {
         assertThat(IntStream.range(0, 400).filter(run -> misses(0.015, 0.001, bad)).count()).isLessThan(20);
     }
 
+    @ParameterizedTest
+    @EnumSource(HarmDirection.class)
+    void the_range_of_a_rate_ends_at_a_hundred_points(HarmDirection bad) {
+        var size = new EffectSize();
+        var check = new Cells(2);
+        check.add(Arm.CANARY, 1, 1);
+        check.add(Arm.STABLE, 0, 3);
+        size.close(check, RATE);
+
+        Effect effect = size.effect(check, RATE, 0.01, bad).orElseThrow();
+
+        assertThat(new double[]{effect.lowValue(), effect.highValue()}).containsExactly(-1, 1);
+    }
+
     private boolean misses(double canaryFails, double stableFails, HarmDirection bad) {
         boolean up = bad == HarmDirection.INCREASE;
         double truth = up ? canaryFails - stableFails : stableFails - canaryFails;
