@@ -117,6 +117,14 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
                 .or(() -> alike(client).filter(rollout -> hasItsRegions(client, rollout)).findFirst());
     }
 
+    /** The version's newest rollout, if it was for all of the file's regions, or for those that lacked the version. */
+    Optional<JsonNode> latestAttempt(ApiClient client) {
+        return rolloutsOfVersion(client).findFirst().filter(rollout -> isServed(client, false)
+                || (asked.regions().isEmpty()
+                        ? hasItsRegions(client, rollout)
+                        : scope(rollout).containsAll(asked.regions())));
+    }
+
     /** No record says whether a rollout named its regions, so one that lacks only those that it may have had to leave out named none. */
     private boolean hasItsRegions(ApiClient client, JsonNode rollout) {
         Set<Region> scope = scope(rollout);

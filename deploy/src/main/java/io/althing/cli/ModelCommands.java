@@ -45,11 +45,15 @@ final class ModelCommands {
                 throw e;
             }
         }
-        JsonNode known = client.need(ApiRequest.get("/v1/models/" + model)).json();
-        Stream.of("owner", "description")
-                .filter(field -> !body.path(field).asText().isEmpty() && !body.get(field).equals(known.get(field)))
-                .forEach(field -> cluster.progress("warning: " + model + " exists, and keeps its " + field));
-        return cluster.print(known, CatalogViews::model);
+        try {
+            JsonNode known = client.need(ApiRequest.get("/v1/models/" + model)).json();
+            Stream.of("owner", "description")
+                    .filter(field -> !body.path(field).asText().isEmpty() && !body.get(field).equals(known.get(field)))
+                    .forEach(field -> cluster.progress("warning: " + model + " exists, and keeps its " + field));
+            return cluster.print(known, CatalogViews::model);
+        } catch (ApiProblemException e) {
+            throw e.unreachableIfUnanswered();
+        }
     }
 
     @Command(description = "List the models, or those that meet all the given conditions. --name also finds the names that MLflow's clients gave.")

@@ -59,7 +59,7 @@ final class ReadyVersion {
                 trouble = "";
             } catch (UserError e) {
                 if (e.exitCode() != ExitCode.UNREACHABLE
-                        && !(e instanceof ApiProblemException said && said.problem().temporary())) {
+                        && !(e instanceof ApiProblemException said && said.problem().saysNothing())) {
                     throw new UserError(ExitCode.REFUSED,
                             name + " is registered, but whether it is ready cannot be read: " + e.text(), e)
                             .withRule(NOT_READY);

@@ -63,12 +63,8 @@ final class RolloutCommands {
             if (file.isPresent() && model.isEmpty() && regions.isEmpty() && reason.isEmpty()) {
                 FileRollout named = FileRollout.read(file.get());
                 sent = Optional.of(named);
-                Optional<JsonNode> before = named.startedInAnyLayout(operator);
-                if (before.isPresent() && !cluster.json()) {
-                    cluster.progress("nothing was started, since this file has started its rollout before;"
-                            + " to start another: " + named.command());
-                }
-                return before.orElseGet(() -> start(cluster, named, operator));
+                return named.startedInAnyLayout(operator).map(before -> repeated(cluster, named, operator, before))
+                        .orElseGet(() -> start(cluster, named, operator));
             }
             if (file.isPresent() || version.isEmpty()) {
                 throw UserError.usage("name MODEL and VERSION, or -f FILE alone, which says all that is to be known");
@@ -77,6 +73,15 @@ final class RolloutCommands {
                     .put("version", version.get().value()).put("reason", reason);
             regions.forEach(region -> body.withArray("regions").add(region.value()));
             return operator.need(ApiRequest.post("/v1/rollouts", body).withKey(UUID.randomUUID().toString())).json();
+        }
+
+        private static JsonNode repeated(ClusterOptions cluster, FileRollout named, ApiClient operator,
+                JsonNode before) {
+            if (!cluster.json()) {
+                cluster.progress("nothing was started, since this file has started its rollout before;"
+                        + " to start another: " + named.command());
+            }
+            return RolloutResult.failed(operator, before) ? named.latestAttempt(operator).orElse(before) : before;
         }
 
         private static JsonNode start(ClusterOptions cluster, FileRollout named, ApiClient operator) {
@@ -89,11 +94,19 @@ final class RolloutCommands {
                 throw new UserError(ExitCode.REFUSED,
                         named.path() + " " + named.heldByStop(stopped, "run `" + named.command() + "`"));
             }
-            JsonNode rollout = named.start(operator);
-            if (named.asked().regions().isEmpty()) {
-                warnOfIdle(cluster, operator);
+            try {
+                JsonNode rollout = named.start(operator);
+                if (named.asked().regions().isEmpty()) {
+                    warnOfIdle(cluster, operator);
+                }
+                return rollout;
+            } catch (ApiProblemException e) {
+                // another job may have sent the file at the same moment
+                Optional<JsonNode> other = e.exitCode() == ExitCode.REFUSED && !e.problem().saysNothing()
+                        ? named.started(operator)
+                        : Optional.empty();
+                return repeated(cluster, named, operator, other.orElseThrow(() -> e));
             }
-            return rollout;
         }
     }
 
@@ -241,8 +254,7 @@ final class RolloutCommands {
         try {
             return new RolloutWatch(cluster, rollout.value()).run(cluster.reader(), untilMonitored);
         } catch (ApiProblemException e) {
-            // here the code of a refusal reads as a failed rollout
-            throw e.problem().temporary() ? new ApiProblemException(e.problem(), ExitCode.UNREACHABLE) : e;
+            throw e.unreachableIfUnanswered();
         }
     }
 

@@ -47,6 +47,7 @@ final class RolloutWatch {
     private final LongWaits waits = new LongWaits(System::nanoTime);
     private final Duration betweenReads;
     private final WatchOutage outage;
+    private final WatchStreams streams;
     private Optional<String> lastSeen = Optional.empty();
     /** How many were opened since the last event. */
     private int emptyStreams;
@@ -67,6 +68,7 @@ final class RolloutWatch {
     RolloutWatch(ClusterOptions cluster, String rollout, Duration betweenReads) {
         this.betweenReads = betweenReads;
         this.outage = new WatchOutage(cluster::progress, betweenReads.multipliedBy(OUTAGE), cluster.asksOneRegion());
+        this.streams = new WatchStreams(cluster::progress);
         this.cluster = cluster;
         this.rollout = rollout;
     }
@@ -87,7 +89,7 @@ final class RolloutWatch {
             renewed = false;
             pauseIfStreamsBringNothing();
             ApiClient client = all.get().first(answering).connectedFirst();
-            try (EventStream events = events(client)) {
+            try (EventStream events = streams.open(client, lastSeen, () -> read(client).region())) {
                 ApiResponse now = read(client);
                 List<String> behind = RolloutResult.behind(client, now.json());
                 String state = Views.text(now.json().path("rollout"), "state");
@@ -279,21 +281,6 @@ final class RolloutWatch {
             return Optional.of(now);
         } catch (UserError none) {
             return Optional.empty();
-        }
-    }
-
-    private EventStream events(ApiClient client) {
-        try {
-            return client.events(lastSeen);
-        } catch (UserError none) {
-            // a refused stream does not say why; a refused read does. After a good one the failure may have passed
-            String region = read(client).region();
-            try {
-                return client.events(lastSeen);
-            } catch (UserError still) {
-                outage.withoutStream(still);
-                return EventStream.none(region);
-            }
         }
     }
 

@@ -17,7 +17,6 @@ final class WatchOutage {
     private final AtomicBoolean told = new AtomicBoolean();
     /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
     private OptionalLong lostAt = OptionalLong.empty();
-    private boolean polls;
 
     WatchOutage(Consumer<String> progress, Duration patience, boolean oneRegion) {
         this.oneRegion = oneRegion;
@@ -28,7 +27,7 @@ final class WatchOutage {
     /** Whether the watch goes on after this error. A node that answers without a quorum costs no patience. */
     boolean outlasts(UserError error) {
         boolean passing = error.exitCode() == ExitCode.UNREACHABLE
-                || (error instanceof ApiProblemException said && said.problem().temporary());
+                || (error instanceof ApiProblemException said && said.problem().saysNothing());
         boolean noQuorum = error instanceof ApiProblemException said && said.problem().type().equals("no-quorum");
         if (!passing
                 || (!noQuorum && lostAt.isPresent() && System.nanoTime() - lostAt.getAsLong() > patience.toNanos())) {
@@ -54,14 +53,6 @@ final class WatchOutage {
             progress.accept("the rollout cannot be read now, so the lines above may be out of date;"
                     + " still watching. To look at the regions: althing status");
         }
-    }
-
-    /** Reads work, but no region gives a stream, as behind a proxy that holds it back. */
-    void withoutStream(UserError why) {
-        if (!polls) {
-            progress.accept(why.text() + "\nreading the rollout from time to time instead");
-        }
-        polls = true;
     }
 
     void answered(String region) {

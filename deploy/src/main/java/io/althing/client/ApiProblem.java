@@ -11,20 +11,22 @@ import java.util.Set;
  * @param type last segment of the problem's URI, for example {@code stale-revision}
  * @param field the offending field, empty if none
  * @param rule the rule that says not now, empty if none
+ * @param ofProxy whether a proxy answered in place of the node
  */
-public record ApiProblem(int status, String type, String title, String detail, String field, String rule) {
+public record ApiProblem(int status, String type, String title, String detail, String field, String rule,
+        boolean ofProxy) {
     /** A proxy got no answer from its node; from 520 on these are Cloudflare's. */
     static final Set<Integer> NO_ANSWER = Set.of(502, 504, 520, 521, 522, 523, 524, 525, 526, 530);
     /** A node reads an identity provider's keys at most every five seconds. */
     static final Duration KEY_READ_WITHIN = Duration.ofSeconds(8);
     private static final String OUTCOME_UNKNOWN = "outcome-unknown";
 
-    static ApiProblem of(int status, Optional<JsonNode> body) {
+    static ApiProblem of(int status, Optional<JsonNode> body, boolean ofProxy) {
         JsonNode json = body.orElseGet(com.fasterxml.jackson.databind.node.MissingNode::getInstance);
         String type = json.path("type").asText("");
         return new ApiProblem(status, type.substring(type.lastIndexOf('/') + 1),
                 json.path("title").asText("HTTP " + status), json.path("detail").asText(""),
-                json.path("field").asText(""), json.path("rule").asText(""));
+                json.path("field").asText(""), json.path("rule").asText(""), ofProxy);
     }
 
     /** Whether the change may or may not have been made. */
@@ -38,11 +40,11 @@ public record ApiProblem(int status, String type, String title, String detail, S
     }
 
     ApiProblem saying(String otherDetail) {
-        return new ApiProblem(status, type, title, otherDetail, field, rule);
+        return new ApiProblem(status, type, title, otherDetail, field, rule, ofProxy);
     }
 
     ApiProblem withUnknownOutcome() {
-        return new ApiProblem(status, OUTCOME_UNKNOWN, title, detail, field, rule);
+        return new ApiProblem(status, OUTCOME_UNKNOWN, title, detail, field, rule, ofProxy);
     }
 
     /** Whether the region could not act because it reaches no majority; nothing was changed. */
@@ -58,6 +60,11 @@ public record ApiProblem(int status, String type, String title, String detail, S
     /** Whether a node or proxy is busy or out of order, which says nothing about what was asked. */
     public boolean temporary() {
         return status == 408 || status == 429 || (status >= 500 && !removedSince());
+    }
+
+    /** Whether a read that got this has learnt nothing from a node. */
+    public boolean saysNothing() {
+        return temporary() || ofProxy;
     }
 
     /** One or two lines for a person. */

@@ -38,6 +38,11 @@ public final class ApiProblemException extends UserError {
         return new ApiProblemException(problem.saying(detail));
     }
 
+    /** For a read whose failure would pass for a verdict if it had the code of a refusal. */
+    public ApiProblemException unreachableIfUnanswered() {
+        return problem.saysNothing() ? new ApiProblemException(problem, ExitCode.UNREACHABLE) : this;
+    }
+
     /** What the API said. */
     public ApiProblem problem() {
         return problem;

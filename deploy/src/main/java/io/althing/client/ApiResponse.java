@@ -76,7 +76,7 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
     /** The problem in an error answer. */
     public ApiProblem problem() {
         Optional<JsonNode> document = document();
-        ApiProblem problem = ApiProblem.of(status, document);
+        ApiProblem problem = ApiProblem.of(status, document, errorOfProxy());
         if (errorOfProxy() && problem.detail().isEmpty()) {
             problem = problem.saying("a proxy before " + region + (status == TOO_LONG
                     ? " takes no request of this size; raise its limit (in nginx, client_max_body_size)"

@@ -7,11 +7,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A region's server-sent events, changes of tags apart, one CloudEvent at a time. Not thread-safe, but {@link #close} may come from any thread. */
 public final class EventStream implements AutoCloseable {
+    /** A node sends the headers at once; a proxy that buffers the stream never does. */
+    private static final Duration TO_BEGIN = Duration.ofSeconds(5);
+
     private final String region;
     /** Empty if the region gives no stream. */
     private final Optional<EventSource> source;
@@ -39,7 +43,7 @@ public final class EventStream implements AutoCloseable {
     static EventStream open(HttpClient http, ApiClient.Place place, Peers known, Optional<String> lastEventId)
             throws IOException, InterruptedException {
         return new EventStream(place.region(), Optional.of(EventSource.open(http,
-                known.request(URI.create(place.api() + "/v1/events?tags=false")), lastEventId)));
+                known.request(URI.create(place.api() + "/v1/events?tags=false")), lastEventId, TO_BEGIN)));
     }
 
     /** Stands in for a stream that cannot be opened: it has no events, and ends when it is closed. */

@@ -46,9 +46,16 @@ public final class EventSource implements AutoCloseable {
      */
     public static EventSource open(HttpClient client, HttpRequest.Builder request, Optional<String> lastId)
             throws IOException, InterruptedException {
+        return open(client, request, lastId, SILENCE);
+    }
+
+    /** @param toBegin how long the answer's headers may take */
+    public static EventSource open(HttpClient client, HttpRequest.Builder request, Optional<String> lastId,
+            Duration toBegin)
+            throws IOException, InterruptedException {
         request.header("Accept", "text/event-stream");
         lastId.ifPresent(id -> request.header("Last-Event-ID", id));
-        HttpResponse<InputStream> answer = head(client, request.GET().build());
+        HttpResponse<InputStream> answer = head(client, request.GET().build(), toBegin);
         if (answer.statusCode() != 200) {
             answer.body().close();
             throw new IOException("the event stream answered with HTTP " + answer.statusCode());
@@ -56,12 +63,12 @@ public final class EventSource implements AutoCloseable {
         return new EventSource(answer.body());
     }
 
-    private static HttpResponse<InputStream> head(HttpClient client, HttpRequest request)
+    private static HttpResponse<InputStream> head(HttpClient client, HttpRequest request, Duration patience)
             throws IOException, InterruptedException {
         Future<HttpResponse<InputStream>> answer = client.sendAsync(request,
                 head -> new WatchedBody<>(HttpResponse.BodySubscribers.ofInputStream(), SILENCE));
         try {
-            return answer.get(SILENCE.toMillis(), TimeUnit.MILLISECONDS);
+            return answer.get(patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException broken ? broken : new IOException(e.getCause());
         } catch (TimeoutException e) {

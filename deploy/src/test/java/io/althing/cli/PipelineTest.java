@@ -1,0 +1,136 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Commands that run unattended, beside other jobs and behind proxies. */
+class PipelineTest {
+    private static final String READ = "GET /v1/rollouts/" + ExitCodesTest.ID;
+    private static final String EVENTS = "GET /v1/events?tags=false";
+    private static final String START = "POST /v1/rollouts";
+    private static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=m";
+    private static final String OF_PROXY = "{\"message\": \"Forbidden\"}";
+
+    @AutoClose
+    private final FakeRegion us = new FakeRegion("us-east");
+    @AutoClose
+    private final FakeRegion eu = new FakeRegion("eu-west");
+    private final StringWriter told = new StringWriter();
+    private final Path target;
+    private final String file;
+
+    PipelineTest(@TempDir Path dir) throws IOException {
+        target = dir.resolve("endpoints.json");
+        FakeRegion.endpoints(us).write(target);
+        file = Files.writeString(dir.resolve("m.yaml"), """
+                {apiVersion: althing.io/v1, kind: Rollout, metadata: {name: m},
+                 spec: {model: m, version: v2, reason: nightly, regions: [us-east, eu-west]}}""").toString();
+    }
+
+    private int run(String... words) {
+        return Cli.run(told,
+                Stream.concat(Stream.of(words), Stream.of("--target", target.toString(), "--token", "secret"))
+                        .toArray(String[]::new));
+    }
+
+    private void watch() {
+        new CommandLine(new ExitCodesTest.QuickWatch()).setOut(new PrintWriter(told)).setErr(new PrintWriter(told))
+                .execute("--target", target.toString());
+    }
+
+    private static long times(FakeRegion region, String line) {
+        return region.asked.stream().filter(asked -> asked.line().equals(line)).count();
+    }
+
+    private void endsAfterReads(int reads) {
+        us.beforeAnswer = () -> {
+            if (times(us, READ) > reads) {
+                us.answer(READ, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            }
+        };
+    }
+
+    @Test
+    void a_watch_without_streams_does_not_ask_every_region_before_each_read() throws IOException {
+        FakeRegion.endpoints(us, eu).write(target);
+        us.answer(EVENTS, 403, "{}").answer(READ, 200, "{\"rollout\": {\"state\": \"running\"}}");
+        eu.answer(EVENTS, 403, "{}");
+        us.beforeAnswer = () -> us.answer(READ, 200, "{\"rollout\": {\"state\": \"%s\", \"why\": \"%d\"}}"
+                .formatted(times(us, EVENTS) > 5 ? "aborted" : "running", times(us, READ)));
+
+        watch();
+
+        assertThat(told.toString()).containsOnlyOnce("from time to time").contains("was aborted");
+        assertThat(times(eu, EVENTS)).isOne();
+    }
+
+    @Test
+    void a_watch_outlasts_a_refusal_by_a_proxy() {
+        us.answer(EVENTS, 200, "").answerOnce(READ, 200, "{\"rollout\": {\"state\": \"running\"}}").answer(READ, 403,
+                OF_PROXY);
+        endsAfterReads(2);
+
+        watch();
+
+        assertThat(told.toString()).contains("was aborted");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'{\"message\": \"Forbidden\"}', 3", "'{\"type\": \"https://althing.io/problems/forbidden\"}', 1"})
+    void a_refusal_by_a_proxy_is_not_the_code_of_a_failed_rollout(String refusal, int exit) {
+        us.answer(READ, 403, refusal);
+
+        assertThat(run("rollout", "watch", ExitCodesTest.ID)).isEqualTo(exit);
+    }
+
+    @Test
+    void a_model_that_exists_and_cannot_be_read_is_no_refusal() {
+        us.answer("POST /v1/models", 409, "{\"type\": \"https://althing.io/problems/already-exists\"}")
+                .answer("GET /v1/models/m", 429, OF_PROXY);
+
+        assertThat(run("model", "create", "m", "--if-missing")).isEqualTo(ExitCode.UNREACHABLE);
+    }
+
+    @Test
+    void of_two_jobs_that_send_a_file_at_once_neither_fails() {
+        us.answer(ROLLOUTS, 200, "{\"items\": []}").answer(START, 409, "{\"rule\": \"rollout-in-flight\"}");
+        us.beforeAnswer = () -> us.asked.stream().filter(asked -> asked.line().equals(START))
+                .forEach(asked -> us.answer(us.asked.stream().map(FakeRegion.Asked::line)
+                        .filter(line -> line.startsWith("GET /v1/rollouts/")).findFirst().orElseThrow(), 200,
+                        "{\"rollout\": {\"state\": \"running\"}}"));
+
+        assertThat(run("rollout", "start", "-f", file)).as(told.toString()).isZero();
+        assertThat(told.toString()).contains("nothing was started");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'us-east\", \"eu-west', succeeded, v1, 0", "'us-east\", \"eu-west', aborted, v1, 1",
+            "eu-west, succeeded, v1, 1", "eu-west, succeeded, v2, 0"})
+    void a_later_rollout_by_hand_makes_up_for_the_file_s_failed_one(String regions, String state, String inAmerica,
+            int exit) {
+        us.answer(ROLLOUTS, 200, """
+                {"items": [{"id": "OWN", "version": "v2", "reason": "nightly", "state": "aborted",
+                            "scope": ["us-east", "eu-west"], "requestedAt": "2027-01-04T10:00:00Z"},
+                           {"id": "BY-HAND", "version": "v2", "reason": "", "state": "%s",
+                            "scope": ["%s"], "requestedAt": "2027-01-04T11:00:00Z"}]}""".formatted(state, regions))
+                .answer("GET /v1/models/m/serving?consistency=linearizable&pageSize=1000", 200, """
+                        {"items": [{"region": "us-east", "stable": "%s"}, {"region": "eu-west", "stable": "v2"}]}"""
+                        .formatted(inAmerica));
+
+        assertThat(run("rollout", "start", "-f", file)).as(told.toString()).isEqualTo(exit);
+        assertThat(times(us, START)).isZero();
+    }
+}
