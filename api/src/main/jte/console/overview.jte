@@ -23,7 +23,7 @@
 <div class="lanes">
 @for(var lane : page.lanes())
 <article class="lane"><h3>${lane.region()}@if(lane.leads()) <small>leads</small>@endif</h3>
-@if(!lane.health().isEmpty())<p class="doubtful">${lane.health()}</p>@endif
+@if(!lane.health().isEmpty())<p class="doubtful">@template.console.sentence(words = lane.health())</p>@endif
 @if(!lane.agents().isEmpty())<p>Agents: ${lane.agents()}</p>@endif
 @if(lane.serving().isEmpty())<p class="empty">serves nothing</p>@endif
 @for(var serving : lane.serving())

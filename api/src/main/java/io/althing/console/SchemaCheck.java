@@ -20,6 +20,11 @@ import java.util.stream.Stream;
  */
 record SchemaCheck(String warning) {
     static SchemaCheck of(RegistryState state, ModelName model, IoSchema typed) {
+        return typed.mistake().map(mistake -> new SchemaCheck("The " + mistake + "."))
+                .orElseGet(() -> compared(state, model, typed));
+    }
+
+    private static SchemaCheck compared(RegistryState state, ModelName model, IoSchema typed) {
         ModelName main = Segment.mainModel(state, model);
         boolean segment = !main.equals(model);
         List<ModelVersion> present = RegisterPage.present(state, model).toList();

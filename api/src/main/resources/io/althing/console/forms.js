@@ -503,7 +503,6 @@ function editPolicy() {
     const asked = text.value;
     const {status, said} = await ask('POST', '/console/policies/check', {...region && {region}, text: asked});
     if (!said?.faults) throw status ? refusal(status, said) : new Error('This node does not answer');
-    if (warned === null && !cutOff()) warned = undefined;
     // a try without an answer may have proposed this text
     if (said.proposed === said.typed) {
       draft.base = said.proposed;
@@ -519,7 +518,7 @@ function editPolicy() {
   }
 
   function recheck() {
-    check().catch(why => {
+    check().then(() => { if (warned === null && !cutOff()) warned = undefined; }, why => {
       showCheck({faults: [], warnings: [why.message], changes: []}, text);
       form.querySelector('#verdict').textContent = 'Not checked';
       clearTimeout(timer);

@@ -62,7 +62,22 @@ class PolicyEditorTest {
             browser.await("window.saved");
             requireOwnFileIsKnownAfterAReload(browser);
             requireRepeatNoticesALaterFile(browser);
+            requireDownloadAsksOnceAtASlowNode(browser);
         }
+    }
+
+    private static void requireDownloadAsksOnceAtASlowNode(Chromium browser) throws Exception {
+        browser.value("""
+                window.saved = false;
+                window.late = Promise.withResolvers();
+                window.fetch = () => window.late.promise.then(() =>
+                  Response.json({faults: [], warnings: ['late'], changes: [], proposed: 'mine'})); true""");
+        browser.press("Download");
+        browser.await(FAULT + ".includes('does not answer')");
+        browser.value("window.late.resolve(); window.fetch = () => Promise.reject(); true");
+        browser.await("document.querySelector('#findings').textContent.includes('late')");
+        browser.press("Download");
+        browser.await("window.saved");
     }
 
     private static void requireRepeatNoticesALaterFile(Chromium browser) throws Exception {

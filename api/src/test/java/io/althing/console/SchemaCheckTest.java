@@ -27,6 +27,13 @@ class SchemaCheckTest {
         assertThat(warning(ADDED, OUTPUT)).contains("refused where v1 is served", "export it last");
     }
 
+    @Test
+    void a_slip_of_the_hand_is_named() {
+        assertThat(warning(OUTPUT, OUTPUT)).isEqualTo("The output '" + OUTPUT.name() + "' is listed twice.");
+        assertThat(warning(OUTPUT, new IoSchema.Tensor("score", "float32", List.of(-1L)))).contains("'float32'",
+                "FP32");
+    }
+
     /** With a further optional input, at its first step in one region. */
     private void canaryWith(IoSchema.Tensor input) {
         var plain = Town.version(Town.V3);

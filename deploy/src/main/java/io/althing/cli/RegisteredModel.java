@@ -201,11 +201,24 @@ final class RegisteredModel {
 
     private static ModelSchema schema(JsonNode declared) {
         try {
-            return ModelSchema.of(new RecordJson().read(IoSchema.class,
-                    declared.toString().getBytes(StandardCharsets.UTF_8), RecordJson.Reading.REQUEST));
+            return ModelSchema.of(read(declared));
         } catch (RecordJson.Problem e) {
             throw new UserError(ExitCode.USAGE, "--io-schema: " + e.getMessage(), e);
         }
+    }
+
+    /** What is wrong with a schema that the node will accept. */
+    static Optional<String> warning(JsonNode declared) {
+        try {
+            return read(declared).mistake().map(mistake -> "warning: --io-schema: " + mistake);
+        } catch (RecordJson.Problem refusedByNode) {
+            return Optional.empty();
+        }
+    }
+
+    private static IoSchema read(JsonNode declared) {
+        return new RecordJson().read(IoSchema.class, declared.toString().getBytes(StandardCharsets.UTF_8),
+                RecordJson.Reading.REQUEST);
     }
 
     private static JsonNode json(ModelSchema seen) {

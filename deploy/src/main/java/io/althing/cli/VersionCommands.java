@@ -176,6 +176,7 @@ final class VersionCommands {
         }
         about.warnings().forEach(cluster::progress);
         RegisteredModel.Schemas schemas = about.schemas(model, version, file);
+        RegisteredModel.warning(schemas.registered()).ifPresent(cluster::progress);
         if (about.tried() && about.examples.isEmpty()) {
             cluster.progress("warning: without --examples nothing checks that " + file + " answers as the library that"
                     + " trained it. Exporters get some settings wrong; docs/ONNX.md lists them and has a recipe");

@@ -3,17 +3,20 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ExitCode;
+import io.althing.serving.oip.Datatype;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
 /** Commands that run unattended, beside other jobs and behind proxies. */
@@ -102,6 +105,18 @@ class PipelineTest {
                 .answer("GET /v1/models/m", 429, OF_PROXY);
 
         assertThat(run("model", "create", "m", "--if-missing")).isEqualTo(ExitCode.UNREACHABLE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Datatype.class)
+    void a_datatype_that_no_gateway_serves_gets_a_warning(Datatype served) throws IOException {
+        for (String datatype : List.of(served.name(), "float32")) {
+            Path schema = Files.writeString(target.resolveSibling("io.json"), """
+                    {"inputs": [{"name": "x", "datatype": "%s", "shape": [-1]}], "outputs": []}""".formatted(datatype));
+            run("version", "register", "m", "v1", file, "--untried", "--io-schema", schema.toString());
+        }
+
+        assertThat(told.toString()).containsOnlyOnce("warning: --io-schema").contains("'float32'");
     }
 
     @Test

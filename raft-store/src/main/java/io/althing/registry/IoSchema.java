@@ -1,13 +1,17 @@
 package io.althing.registry;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** What goes into a model and what comes out, in the words of the Open Inference Protocol v2. */
 public record IoSchema(List<Tensor> inputs, List<Tensor> outputs) {
     public static final IoSchema EMPTY = new IoSchema(List.of(), List.of());
     private static final Pattern CLASSES = Pattern.compile("(?i)label|class");
+    private static final List<String> DATATYPES = List.of("BOOL", "UINT8", "UINT16", "UINT32", "UINT64", "INT8",
+            "INT16", "INT32", "INT64", "FP16", "BF16", "FP32", "FP64", "BYTES");
 
     /** @throws IllegalArgumentException if an output is optional */
     public IoSchema {
@@ -16,6 +20,25 @@ public record IoSchema(List<Tensor> inputs, List<Tensor> outputs) {
         outputs.stream().filter(Tensor::isOptional).findFirst().ifPresent(output -> {
             throw new IllegalArgumentException("output '" + output.name() + "' is optional, which only inputs can be");
         });
+    }
+
+    /** What the registry stores although no request or answer can fit it, for people. */
+    public Optional<String> mistake() {
+        return mistake("input", inputs).or(() -> mistake("output", outputs));
+    }
+
+    private static Optional<String> mistake(String side, List<Tensor> tensors) {
+        Set<String> names = new HashSet<>();
+        for (Tensor tensor : tensors) {
+            if (!DATATYPES.contains(tensor.datatype())) {
+                return Optional.of(side + " '" + tensor.name() + "' has the datatype '" + tensor.datatype()
+                        + "', which no gateway serves; write one of " + String.join(", ", DATATYPES));
+            }
+            if (!names.add(tensor.name())) {
+                return Optional.of(side + " '" + tensor.name() + "' is listed twice");
+            }
+        }
+        return Optional.empty();
     }
 
     /**
