@@ -49,6 +49,19 @@ class ManyRequestsTest {
     }
 
     @Test
+    void at_the_limit_a_rollout_is_accepted_only_if_all_its_regions_are_frozen() {
+        List<RolloutId> requests = IntStream.range(0, 22).mapToObj(this::request).toList();
+        town.advance(town.rollout(Town.V2), Town.AP);
+        freeze("a*", Town.EU);
+        assertThat(approve(requests.getFirst()).toString()).contains("too-many-rollouts");
+
+        FreezeId freeze = freeze("a*");
+        assertThat(requests.stream().map(this::approve).filter(Outcome.Accepted.class::isInstance)).hasSize(20);
+        town.does(Town.OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
+        assertThat(waits(requests.getFirst())).contains("too-many-rollouts");
+    }
+
+    @Test
     void twenty_frozen_rollouts_wait_beyond_the_limit() {
         List<RolloutId> requests = IntStream.range(0, 22).mapToObj(this::request).toList();
         freeze("a*");
@@ -59,7 +72,7 @@ class ManyRequestsTest {
     void a_refusal_speaks_of_frozen_rollouts_only_if_there_are_any() {
         RolloutId other = request(1);
         town.rollout(Town.V2);
-        freeze("a*");
+        freeze("a*", Town.EU);
         assertThat(approve(other).toString()).contains("too-many-rollouts").doesNotContain("Frozen ones");
     }
 

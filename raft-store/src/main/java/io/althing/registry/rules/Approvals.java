@@ -145,7 +145,7 @@ public final class Approvals {
             return story.accepted();
         }
         Optional<Outcome> full = context.follows(FeatureLevel.RULES)
-                ? RolloutLimit.tooMany(context)
+                ? RolloutLimit.tooMany(context, rollout.model(), rollout.scope())
                 : Optional.empty();
         return Succession.refusal(context, rollout).or(() -> full).orElseGet(() -> {
             start(story, context, rollout);

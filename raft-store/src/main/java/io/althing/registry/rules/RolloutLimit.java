@@ -3,11 +3,14 @@ package io.althing.registry.rules;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Freeze;
+import io.althing.registry.ModelName;
 import io.althing.registry.Outcome;
 import io.althing.registry.PolicyState;
+import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +26,10 @@ final class RolloutLimit {
     private RolloutLimit() {}
 
     /** Why no further rollout may run now; those that wait for approval change nothing yet. */
-    static Optional<Outcome> tooMany(DecisionContext context) {
+    static Optional<Outcome> tooMany(DecisionContext context, ModelName model, List<Region> scope) {
+        if (context.follows(FeatureLevel.QUEUED_BESIDE_FREEZE) && waitsBeyondLimit(context, model, scope)) {
+            return Optional.empty();
+        }
         int read = context.follows(FeatureLevel.MANY_REQUESTS) ? Integer.MAX_VALUE : 1000;
         long running = context.state().range(Table.ACTIVE_ROLLOUTS, "", Optional.empty(), read).stream()
                 .filter(row -> !context.follows(FeatureLevel.RULES)
@@ -54,6 +60,15 @@ final class RolloutLimit {
                 : Optional.of(DecisionContext.notNow(RULE,
                         running + " rollouts are in flight and global.yaml allows " + most
                                 + queue(context, running - most + 1) + remedy));
+    }
+
+    /** Whether a new rollout would be frozen in all its regions, and so needs no place yet. */
+    private static boolean waitsBeyondLimit(DecisionContext context, ModelName model, List<Region> scope) {
+        RegistryState state = context.state();
+        List<Freeze> freezes = Freeze.active(state, context.at().time());
+        return scope.stream()
+                .allMatch(region -> freezes.stream().anyMatch(freeze -> freeze.holds(state, model, region)))
+                && approved(state).filter(rollout -> !begun(state, rollout)).count() < MOST_FROZEN;
     }
 
     /** Ending one of those that have begun would only let a queued one take its place. */

@@ -84,7 +84,7 @@ final class RolloutRequests {
                 .flatMap(r -> next.state().get(Table.TARGETS, Table.key(command.model(), r)).stream())
                 .filter(t -> t.stable().isPresent()).toList();
         Rollout.Kind kind = served.isEmpty() ? Rollout.Kind.INITIAL : Rollout.Kind.CANARY;
-        return refusal(next, command, version, kind)
+        return refusal(next, command, version, scope, kind)
                 .or(() -> alreadyServed(context, command, scope, served))
                 .or(() -> Segments.unfit(next.state(), version, scope, command.reason()))
                 .or(() -> next.follows(FeatureLevel.CATALOG)
@@ -172,8 +172,7 @@ final class RolloutRequests {
     }
 
     private static Optional<Outcome> refusal(DecisionContext context, Command.RequestRollout command,
-            ModelVersion version,
-            Rollout.Kind kind) {
+            ModelVersion version, List<Region> scope, Rollout.Kind kind) {
         Optional<RolloutId> active = context.state().get(Table.ACTIVE_ROLLOUTS, command.model().value())
                 .map(ActiveRollout::rollout)
                 .or(() -> Rollbacks.running(context.state(), command.model()).filter(r -> r.state().active())
@@ -203,7 +202,7 @@ final class RolloutRequests {
             return Optional.of(DecisionContext.notNow("no-policy",
                     "the regions have not agreed on their first policies yet" + waiting(context)));
         }
-        return RolloutLimit.tooMany(context);
+        return RolloutLimit.tooMany(context, command.model(), scope);
     }
 
     private static String waiting(DecisionContext context) {
