@@ -58,8 +58,17 @@ final class EvidenceReport {
                 .map(rule -> new AgentStatus.Metric(rule, ofStep.stream()
                         .filter(step -> rule.kind() == MetricRule.Kind.QUANTILE && step.metric().equals(rule.name()))
                         .findFirst().orElse(counts), check.evidence().of(rule.name()).effect(),
-                        check.verdict() instanceof Verdict.Rollback harm && harm.metric().equals(rule.name()))))
+                        failed(policy, rule, check))))
                 .toList();
+    }
+
+    /** The verdict names one metric, and none of a dry run. */
+    private static boolean failed(RegionPolicy policy, MetricRule rule, Check check) {
+        boolean byItself = check.evidence().of(rule.name()).peak().rollback()
+                .atLeast(LogWealth.of(-StrictMath.log(policy.analysis().alphaRollback().doubleValue())));
+        return check.verdict() instanceof Verdict.Rollback harm
+                ? byItself || harm.metric().equals(rule.name())
+                : byItself && rule.mode() == MetricRule.Mode.DRY_RUN;
     }
 
     private static Optional<LogWealth> promote(MetricRule rule, MetricEvidence its) {
@@ -73,7 +82,7 @@ final class EvidenceReport {
     /** A proof of the margins stays the verdict, although the step may be held up by now. */
     static String reason(Verdict verdict, AnalysisState.AnalysisResult found) {
         return verdict instanceof Verdict.Promote && found != AnalysisState.AnalysisResult.PROMOTE
-                ? "every gating metric was within its margin earlier"
+                ? "every metric that has a promoteWithin was within it earlier"
                 : verdict.reason();
     }
 

@@ -27,10 +27,13 @@ final class MetricWords {
     static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
                 .sorted(Comparator
-                        .comparing(metric -> !(metric.failed() || Signals.worse(metric) || Signals.unsettled(metric))))
-                .flatMap(metric -> metric.effect().stream().map(effect -> difference(metric.rule(), effect)
-                        + (Signals.unsettled(metric) ? ", too few users to tell" : "")
-                        + (Signals.diluted(metric) ? " on average over the whole rollout" : "")));
+                        .comparing(metric -> !(metric.failed() || Signals.worse(metric) || Signals.large(metric))))
+                .flatMap(metric -> metric.effect().stream()
+                        .map(effect -> (Signals.aheadOfInterval(metric)
+                                ? estimate(metric.rule(), effect)
+                                : difference(metric.rule(), effect))
+                                + (Signals.unsettled(metric) ? ", too few users to tell" : "")
+                                + (Signals.diluted(metric) ? " on average over the whole rollout" : "")));
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
@@ -38,25 +41,34 @@ final class MetricWords {
 
     /** For example {@code accuracy +0.41 points (-0.20 to +1.02)} or {@code latency_p95 x1.03 (0.98 to 1.09)}. */
     static String difference(MetricRule rule, Effect effect) {
-        if (rule.kind() == MetricRule.Kind.QUANTILE && effect.estimateValue() > HUGE) {
-            return String.format(Locale.ROOT, "%s over x%.0f (%.2f or more)", rule.name(), HUGE,
-                    Math.min(HUGE, effect.lowValue()));
+        return estimate(rule, effect) + " (" + range(rule, effect) + ")";
+    }
+
+    private static String estimate(MetricRule rule, Effect effect) {
+        if (rule.kind() != MetricRule.Kind.QUANTILE) {
+            return rule.name() + " " + number(rule, effect, effect.estimateValue())
+                    + (rule.kind() == MetricRule.Kind.RATE ? " points" : "");
         }
-        if (rule.kind() == MetricRule.Kind.QUANTILE) {
-            return String.format(Locale.ROOT, "%s x%.2f (%.2f %s)", rule.name(), effect.estimateValue(),
-                    effect.lowValue(),
-                    effect.highValue() > UNBOUNDED * Math.max(1, effect.estimateValue())
-                            ? "or more"
-                            : String.format(Locale.ROOT, "to %.2f", effect.highValue()));
+        return effect.estimateValue() > HUGE
+                ? String.format(Locale.ROOT, "%s over x%.0f", rule.name(), HUGE)
+                : String.format(Locale.ROOT, "%s x%.2f", rule.name(), effect.estimateValue());
+    }
+
+    private static String range(MetricRule rule, Effect effect) {
+        if (rule.kind() != MetricRule.Kind.QUANTILE) {
+            return number(rule, effect, effect.lowValue()) + " to " + number(rule, effect, effect.highValue());
         }
+        return effect.estimateValue() > HUGE || effect.highValue() > UNBOUNDED * Math.max(1, effect.estimateValue())
+                ? String.format(Locale.ROOT, "%.2f or more", Math.min(HUGE, effect.lowValue()))
+                : String.format(Locale.ROOT, "%.2f to %.2f", effect.lowValue(), effect.highValue());
+    }
+
+    private static String number(MetricRule rule, Effect effect, double value) {
         boolean rate = rule.kind() == MetricRule.Kind.RATE;
         double scale = rate ? 100 : 1;
         double most = rate ? 1 : cap(rule);
-        String number = "%+." + decimals(effect, scale) + "f";
-        return String.format(Locale.ROOT, "%s " + number + "%s (" + number + " to " + number + ")", rule.name(),
-                scale * Math.clamp(effect.estimateValue(), -most, most), rate ? " points" : "",
-                scale * Math.clamp(effect.lowValue(), -most, most),
-                scale * Math.clamp(effect.highValue(), -most, most));
+        return String.format(Locale.ROOT, "%+." + decimals(effect, scale) + "f",
+                scale * Math.clamp(value, -most, most));
     }
 
     /** No difference of two means is larger. */

@@ -128,20 +128,34 @@ final class Signals {
                 || metric.rule().promoteWithin().filter(margin -> beyond(metric, allowed(metric, margin))).isPresent();
     }
 
-    /** Whether the estimate is a loss beyond its margin, or of a tenth where there are none, while its interval allows that nothing is lost. */
+    /** Whether the estimate is a large loss, while neither its interval nor the test shows any. */
     static boolean unsettled(AgentStatus.Metric metric) {
+        return !metric.failed() && !beyond(metric, 0) && large(metric);
+    }
+
+    /** Whether the estimate is a loss beyond its margin, or of a tenth where there is none. */
+    static boolean large(AgentStatus.Metric metric) {
         double margin = metric.rule().promoteWithin().map(within -> allowed(metric, within))
                 .filter(within -> within > 0)
                 .orElseGet(() -> allowed(metric));
         double least = metric.rule().kind() == MetricRule.Kind.RATE ? SMALLEST_LARGE_RATE : 0;
         double large = margin > 0 ? margin : Math.max(least, Math.abs(stable(metric)) / 10);
-        return !metric.failed() && !beyond(metric, 0)
-                && metric.effect().filter(effect -> loss(metric.rule(), effect.estimateValue()) > large).isPresent();
+        return estimatedBeyond(metric, large);
     }
 
-    /** Whether a rate or a mean has failed although its interval does not show that: the test follows the latest users more closely. */
+    private static boolean estimatedBeyond(AgentStatus.Metric metric, double loss) {
+        return metric.effect().filter(effect -> loss(metric.rule(), effect.estimateValue()) > loss).isPresent();
+    }
+
+    /** Whether the test has proven the harm with too few users for an interval that shows it. */
+    static boolean aheadOfInterval(AgentStatus.Metric metric) {
+        return metric.failed() && !beyond(metric, 0) && estimatedBeyond(metric, allowed(metric));
+    }
+
+    /** Whether a rate or a mean has failed although its average is within the margin: the test follows the latest users more closely. */
     static boolean diluted(AgentStatus.Metric metric) {
-        return metric.failed() && metric.rule().kind() != MetricRule.Kind.QUANTILE && !beyond(metric, allowed(metric));
+        return metric.failed() && metric.rule().kind() != MetricRule.Kind.QUANTILE
+                && !estimatedBeyond(metric, allowed(metric));
     }
 
     private static boolean beyond(AgentStatus.Metric metric, double loss) {

@@ -44,6 +44,14 @@ public record CanarySettings(Alpha alpha, long minSampleSize, Duration maxDurati
         return new CanarySettings(Alpha.STANDARD, 400, Duration.ofHours(2), List.of(metrics), Tuning.DEFAULT);
     }
 
+    /** By how much a metric's evidence of harm counts towards the verdict's bound; that of a dry run is its own. */
+    public double weight(String metric) {
+        double all = metrics.stream().filter(MetricSettings::gating)
+                .mapToDouble(m -> m.standing().share().doubleValue()).sum();
+        return metrics.stream().filter(m -> m.gating() && m.name().equals(metric)).findFirst()
+                .map(m -> m.standing().share().doubleValue() / all).orElse(1.0);
+    }
+
     public CanarySettings with(Alpha other) {
         return new CanarySettings(other, minSampleSize, maxDuration, metrics, tuning);
     }

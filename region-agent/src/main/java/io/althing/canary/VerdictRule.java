@@ -50,11 +50,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         boolean enough = now.waived().size()
                 || Math.min(totals.stepCanary(), totals.stepStable()) >= settings.minSampleSize();
         if (judged && open.isEmpty() && enough) {
-            return new Verdict.Promote("every gating metric is within its margin, wrong at most once in "
-                    + inverse(settings.alpha().promote())
-                    + (now.waived().metrics().isEmpty()
-                            ? ""
-                            : "; not judged: " + String.join(", ", now.waived().metrics())));
+            return new Verdict.Promote(proven(now.waived()));
         }
         if (now.elapsed().compareTo(settings.maxDuration()) >= 0) {
             return new Verdict.Inconclusive(
@@ -66,6 +62,22 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
             return new Verdict.NoData("no observation of the canary in this check");
         }
         return new Verdict.Continue(missing(open, enough));
+    }
+
+    private String proven(Waiver waived) {
+        List<String> unasked = settings.metrics().stream()
+                .filter(metric -> metric.gating() && metric.limits().promoteWithin().isEmpty())
+                .map(MetricSettings::name)
+                .filter(name -> !waived.metrics().contains(name)).toList();
+        return (unasked.isEmpty()
+                ? "every gating metric is within its margin"
+                : "every metric that has a promoteWithin is within it")
+                + ", wrong at most once in " + inverse(settings.alpha().promote())
+                + (unasked.isEmpty()
+                        ? ""
+                        : "; not shown to be safe, since the policy does not ask for that: "
+                                + String.join(", ", unasked))
+                + (waived.metrics().isEmpty() ? "" : "; not judged: " + String.join(", ", waived.metrics()));
     }
 
     private String unproven(MetricSettings metric) {
@@ -125,10 +137,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
 
     /** Whether the metric is critical and would fail the analysis if no other showed anything. */
     private boolean criticalByItself(MetricSettings metric) {
-        double all = settings.metrics().stream().filter(MetricSettings::gating)
-                .mapToDouble(m -> m.standing().share().doubleValue()).sum();
         return metric.standing().role() == Standing.Role.CRITICAL
-                && LogWealth.of(StrictMath.log(metric.standing().share().doubleValue() / all)
+                && LogWealth.of(StrictMath.log(settings.weight(metric.name()))
                         + evidence.of(metric.name()).peak().rollback().toDouble())
                         .atLeast(bound(settings.alpha().rollback()));
     }

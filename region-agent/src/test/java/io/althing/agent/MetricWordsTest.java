@@ -80,6 +80,14 @@ class MetricWordsTest {
     }
 
     @Test
+    void proven_harm_stands_without_a_range_that_denies_it() {
+        var seen = errors("errors", 46, points(1), Optional.empty());
+
+        assertThat(figures(List.of(new AgentStatus.Metric(seen.rule(), seen.counts(), seen.effect(), true))))
+                .isEqualTo("errors +46.00 points");
+    }
+
+    @Test
     void the_bad_one_of_many_metrics_is_not_cut_off() {
         assertThat(figures(IntStream.rangeClosed(1, 40)
                 .mapToObj(number -> errors("errors_" + number, number == 40 ? 15 : 1, points(2), Optional.empty()))

@@ -78,7 +78,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         Check last = checks.close();
         PrintWriter out = spec.commandLine().getOut();
         if (!output.json() && rule.isEmpty()) {
-            end(out, analysis.evidence());
+            end(out, settings, analysis.evidence());
         }
         out.flush();
         checks.shortened.ifPresent(row -> output.progress("warning: " + recording + ":" + row.line() + ": unit "
@@ -220,7 +220,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         }
     }
 
-    private static void end(PrintWriter out, Evidence evidence) {
+    private static void end(PrintWriter out, CanarySettings settings, Evidence evidence) {
         out.println();
         out.printf(Locale.ROOT, "%-20s %14s %14s   %s%n", "metric", "harm, 1 in", "safety, 1 in",
                 "effect (95 % at all checks)");
@@ -228,7 +228,9 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             String effect = metric.effect().map(e -> String.format(Locale.ROOT, "%.5g (%.5g to %.5g)",
                     e.estimateValue(), e.lowValue(), e.highValue())).orElse("–");
             out.printf(Locale.ROOT, "%-20s %14s %14s   %s%n", metric.metric(),
-                    oneIn(metric.peak().rollback().toDouble()), oneIn(metric.peak().promote().toDouble()),
+                    oneIn(Math.max(0,
+                            metric.peak().rollback().toDouble() + Math.log(settings.weight(metric.metric())))),
+                    oneIn(metric.peak().promote().toDouble()),
                     effect);
         }
     }

@@ -1,12 +1,14 @@
 package io.althing.cli.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.althing.cli.canary.rule.UsualRule;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +37,28 @@ class CanaryReplayTest {
                 "--policy", policy().toString(), "-o", "json");
         assertThat(exit).isZero();
         assertThat(out.toString().lines()).hasSize(10).last().asString().contains("\"verdict\":\"Rollback\"");
+    }
+
+    @Test
+    void the_table_has_the_evidence_of_harm_on_the_scale_of_the_verdict() throws Exception {
+        Path policy = policy();
+        Files.writeString(policy, Files.readString(policy).replace("share: 1}",
+                "share: 0.25}\n      - {name: refunds, kind: rate, bad: increase, share: 0.75, labelWindow: 1m}"));
+        Path recording = Files.writeString(directory.resolve("traffic.csv"), Recording.HEADER + "\n"
+                + "1,,canary,error_rate,1\n".repeat(10) + "1,,canary,error_rate,0\n".repeat(90)
+                + "1,,stable,error_rate,0\n".repeat(300));
+        StringWriter out = new StringWriter();
+
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(recording.toString(), "--policy",
+                policy.toString());
+
+        assertThat(number(out, "(?m)^error_rate +([0-9.]+)"))
+                .isCloseTo(number(out, "(?:harm: 1 in|than 1 of) ([0-9.]+)"), within(2.0));
+    }
+
+    private static double number(StringWriter out, String pattern) {
+        return Double.parseDouble(
+                Pattern.compile(pattern).matcher(out.toString()).results().findFirst().orElseThrow().group(1));
     }
 
     @ParameterizedTest

@@ -155,9 +155,14 @@ final class RollbackVotePlan {
             return unsigned(now, rollbackVote, Vote.Choice.ROLLBACK, state.evidence(),
                     checks + "evidence of harm reached " + PolicyRules.odds(alpha));
         }
-        return state.result() == AnalysisState.AnalysisResult.PROMOTE && now.team().noneHoldsUp(rollbackVote.rollout())
-                ? unsigned(now, rollbackVote, Vote.Choice.KEEP, state.evidence(), checks + state.words())
-                : unsigned(now, rollbackVote, Vote.Choice.ABSTAIN, state.evidence(),
-                        checks + "neither harm nor safety is shown yet");
+        if (state.result() != AnalysisState.AnalysisResult.PROMOTE || !now.team().noneHoldsUp(rollbackVote.rollout())) {
+            return unsigned(now, rollbackVote, Vote.Choice.ABSTAIN, state.evidence(),
+                    checks + "neither harm nor safety is shown yet");
+        }
+        return state.evidence().metrics().stream().filter(metric -> metric.canary().trials() == 0).findFirst()
+                .map(unseen -> unsigned(now, rollbackVote, Vote.Choice.ABSTAIN, state.evidence(),
+                        checks + unseen.name() + " has no value of the canary yet"))
+                .orElseGet(
+                        () -> unsigned(now, rollbackVote, Vote.Choice.KEEP, state.evidence(), checks + state.words()));
     }
 }
