@@ -5,7 +5,7 @@
 !{var chosen = field.equals("a") ? choice.a() : choice.b();}
 <label>${field.equals("a") ? "Version" : "and version"}
 @if(choice.more())<input name="${field}" value="${chosen}" list="offered" required>
-@else<select name="${field}">@for(String name : choice.offered())<option selected="${name.equals(chosen)}">${name}</option>@endfor</select>@endif</label>
+@else<select name="${field}">@for(String name : choice.offered())<option value="${name}" selected="${name.equals(chosen)}">${name}</option>@endfor</select>@endif</label>
 @endfor
 @if(choice.more())<datalist id="offered">@for(String name : choice.offered())<option>${name}</option>@endfor</datalist>@endif
 <button>Compare</button></form>

@@ -62,8 +62,9 @@ public final class Condition {
     }
 
     private IllegalArgumentException noNumber(String text) {
-        return new IllegalArgumentException(
-                "'" + text + "' needs a number after " + operator + ", such as " + name + operator + "0.9");
+        return new IllegalArgumentException("'" + text + (value.indexOf('<') > 0 || value.indexOf('>') > 0
+                ? "' has two comparisons; write a range as two conditions, each with the name first"
+                : "' needs a number after " + operator + ", such as " + name + operator + "0.9"));
     }
 
     public static Optional<BigDecimal> number(String text) {

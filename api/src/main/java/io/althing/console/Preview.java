@@ -115,12 +115,28 @@ record Preview(RegistryState state, Actor reader) {
                         + back.filter(event -> version.isEmpty()).map(event -> " that is " + event.version()).orElse("")
                         + ": "
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
-                        + back.map(event -> kept(event, regions, accepted)).orElse("") + endedRollouts(accepted, "")
+                        + back.map(event -> kept(event, regions, accepted)).orElse("")
+                        + endedMonitorings(model, accepted) + endedRollouts(accepted, "")
                         + leaving(accepted, regions)
                         + broken(model, accepted)
                         + (version.isEmpty() && moves.isEmpty() && served(model) ? ANOTHER : "");
             }
         };
+    }
+
+    /** Without its holdback a version cannot be compared any more. */
+    private String endedMonitorings(ModelName model, Outcome.Accepted accepted) {
+        return targets(accepted).filter(target -> target.model().equals(model))
+                .flatMap(target -> state.get(Table.TARGETS, Table.key(model, target.region()))
+                        .flatMap(ServingTarget::canary)
+                        .filter(canary -> target.stable().equals(Optional.of(canary.version())))
+                        .flatMap(canary -> state.get(Table.REGION_ROLLOUTS,
+                                Table.key(canary.rollout(), target.region())))
+                        .filter(part -> part.phase() == RegionRollout.Phase.MONITORING)
+                        .map(part -> " In " + target.region() + " the monitoring of " + target.stable().orElseThrow()
+                                + " ends early, and it becomes the stable version.")
+                        .stream())
+                .distinct().collect(Collectors.joining());
     }
 
     /** A rollback in steps has its target already, so its hurry changes none. */

@@ -20,11 +20,6 @@ import java.util.stream.Stream;
  */
 record SchemaCheck(String warning) {
     static SchemaCheck of(RegistryState state, ModelName model, IoSchema typed) {
-        return typed.mistake().map(mistake -> new SchemaCheck("The " + mistake + "."))
-                .orElseGet(() -> compared(state, model, typed));
-    }
-
-    private static SchemaCheck compared(RegistryState state, ModelName model, IoSchema typed) {
         ModelName main = Segment.mainModel(state, model);
         boolean segment = !main.equals(model);
         List<ModelVersion> present = RegisterPage.present(state, model).toList();
@@ -43,7 +38,9 @@ record SchemaCheck(String warning) {
                 .map(before -> "Its outputs come in another order than those of " + before.model() + " "
                         + before.version()
                         + ". A rollout does not refuse that, and callers who read by position would get wrong values.");
-        return new SchemaCheck(String.join(" ", Stream.concat(misfit.stream(), order.stream()).toList()));
+        return new SchemaCheck(
+                String.join(" ", Stream.of(typed.mistake().map(mistake -> "The " + mistake + "."), misfit, order)
+                        .flatMap(Optional::stream).toList()));
     }
 
     private static Stream<String> breaks(ModelVersion before, IoSchema typed) {
@@ -84,6 +81,6 @@ record SchemaCheck(String warning) {
     }
 
     private static List<String> names(List<IoSchema.Tensor> tensors) {
-        return tensors.stream().map(IoSchema.Tensor::name).toList();
+        return tensors.stream().map(IoSchema.Tensor::name).distinct().toList();
     }
 }

@@ -36,7 +36,8 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
     private static final Pattern COMMA_IN_VALUE = Pattern.compile("[<>=] *-?\\d+,\\d+ *(,|$)|= *[(\\[][^,)\\]\\\\]*,");
 
     private static final Pattern SQL = Pattern
-            .compile("(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.");
+            .compile(
+                    "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]");
 
     public Search {
         wanted = Map.copyOf(wanted);
@@ -74,7 +75,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
                 .filter(item -> !item.isEmpty()).map(item -> Problems.parse(field, item, parser)).toList();
     }
 
-    /** Whether a condition looks like SQL, as MLflow's searches take it. */
+    /** Whether a condition looks like SQL, as MLflow's searches take it, or lacks the comma before the next. */
     public boolean looksLikeSql() {
         return Stream.of("tag", "parameter", "metric").anyMatch(field -> SQL.matcher(text(field)).find());
     }

@@ -29,7 +29,10 @@ class SchemaCheckTest {
 
     @Test
     void a_slip_of_the_hand_is_named() {
-        assertThat(warning(OUTPUT, OUTPUT)).isEqualTo("The output '" + OUTPUT.name() + "' is listed twice.");
+        assertThat(warning(OUTPUT, OUTPUT)).startsWith("The output '" + OUTPUT.name() + "' is listed twice.")
+                .doesNotContain("another order");
+        assertThat(warning(new IoSchema.Tensor("text", "STRING", List.of(-1L)))).contains("'STRING'",
+                "refused where v1 is served");
         assertThat(warning(OUTPUT, new IoSchema.Tensor("score", "float32", List.of(-1L)))).contains("'float32'",
                 "FP32");
     }

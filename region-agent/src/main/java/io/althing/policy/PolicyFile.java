@@ -280,7 +280,9 @@ public final class PolicyFile {
                     GlobalPolicy policy = GlobalPolicyReader.read(fields);
                     List<Region> named = policy.waves().stream().flatMap(List::stream).distinct().toList();
                     List<PolicyFault> faults = PolicyRules.faults(policy, named).stream()
-                            .map(fault -> document.faultAt(fault.field(), fault.problem() + " (" + fault.value() + ")"))
+                            .map(fault -> document.faultAt(fault.field(),
+                                    fault.problem().replace("there is no such", "spec.waves has no such") + " ("
+                                            + fault.value() + ")"))
                             .toList();
                     return faults.isEmpty() ? new Result.ForAll(policy, file, effective) : faulty(faults);
                 });

@@ -346,7 +346,8 @@ class PolicyFileTest {
                   rollbackVote: {veto: [ap-south]}
                 """);
         assertThat(then.text()).contains("eu-west.yaml:4: spec.waves").contains("is listed in two waves")
-                .contains("eu-west.yaml:5: spec.rollbackVote.veto").contains("no such region (ap-south)");
+                .contains("eu-west.yaml:5: spec.rollbackVote.veto")
+                .contains("spec.waves has no such region (ap-south)");
     }
 
     @Test
