@@ -98,7 +98,7 @@ def _part(part: Json, whole: Json) -> RegionPart:
 
 @dataclass(frozen=True)
 class Rollback:
-    """The `regions` that stop serving `version`. The `remaining` ones keep it: they have served no other good one."""
+    """The `regions` that are not to serve `version`. The `remaining` ones keep it: they have served no other good one."""
 
     version: str | None
     regions: list[str]

@@ -28,7 +28,8 @@ class SearchTest {
     @Test
     void conditions_that_are_written_as_for_mlflow_get_a_hint() {
         Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).looksLikeSql();
-        assertThat(List.of("team='risk'", "team=risk and tier=1", "tier=>1", "tags.team=risk", "team=risk tier>1")).allMatch(hinted);
+        assertThat(List.of("team='risk'", "team=risk and tier=1", "tier=>1", "tags.team=risk", "team=risk tier>1"))
+                .allMatch(hinted);
         assertThat(List.of("team=risk, tier>=1", "team=search and ads")).noneMatch(hinted);
     }
 }

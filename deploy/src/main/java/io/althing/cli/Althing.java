@@ -112,6 +112,8 @@ public final class Althing {
         top.getCommandSpec().version(Build.version());
         Names.teach(top);
         top.setExpandAtFiles(false);
+        // it warns of a quote in a value, which it stores whole all the same
+        CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
         if (System.getenv("NO_COLOR") != null || "dumb".equals(System.getenv("TERM"))) {
             top.setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
         }
@@ -230,7 +232,9 @@ public final class Althing {
                 : line.getUnmatchedArguments().stream().filter(word -> word.startsWith("--")).toList();
         String what = !unknown.isEmpty()
                 ? unmatched(unknown, group)
-                : String.valueOf(e.getMessage()).replace("option option", "option");
+                : String.valueOf(e.getMessage()).replace("option option", "option")
+                        .replaceFirst("(?s)^Expected parameter for option .* but found '(-[^-]).+'$",
+                                "$0; a value that begins with $1 is taken for that option, so begin it otherwise");
         if (ProgramErrors.wanted(args)) {
             ProgramErrors.print(err, UserError.usage(what), ExitCode.USAGE);
             return ExitCode.USAGE;

@@ -224,6 +224,10 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return version(client, asked.version().value()).map(version -> version.path("quarantine").textValue());
     }
 
+    boolean isRegistered(ApiClient client) {
+        return version(client, asked.version().value()).isPresent();
+    }
+
     private Optional<JsonNode> version(ApiClient client, String version) {
         ApiResponse answer = client.send(ApiRequest.get("/v1/models/" + asked.model() + "/versions/" + version));
         return answer.status() == MISSING ? Optional.empty() : Optional.of(answer.orThrow().json());

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,6 +80,10 @@ final class RolloutCommands {
                 cluster.progress("nothing was started, since this file has started its rollout before;"
                         + " to start another: " + named.command());
             }
+            if (!named.isRegistered(operator)) {
+                cluster.progress("warning: " + named.asked().model() + " " + named.asked().version()
+                        + " was deleted or renamed since");
+            }
             return RolloutResult.failed(operator, before) ? named.latestAttempt(operator).orElse(before) : before;
         }
 
@@ -123,7 +126,7 @@ final class RolloutCommands {
             warnOfLaterFreeze(cluster, operator, rollout);
         }
         if (watch) {
-            return watchStarted(cluster, operator, new RolloutId(rollout.path("id").asText()),
+            return new RolloutWatch(cluster, Views.text(rollout, "id")).runAfterRequest(operator,
                     region -> request.sent.filter(file -> file.spares(operator, region)).isPresent());
         }
         cluster.print(rollout, Views::rolloutHead);
@@ -171,23 +174,6 @@ final class RolloutCommands {
                             .progress("warning: an approval does not override " + FreezeCommand.line(freeze)));
         } catch (UserError unanswered) {
             // the approval names the freeze, too
-        }
-    }
-
-    /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */
-    private int watchStarted(ClusterOptions cluster, ApiClient operator, RolloutId rollout, Predicate<String> excused) {
-        try {
-            return new RolloutWatch(cluster, rollout.value()).run(operator, false, excused);
-        } catch (UserError e) {
-            boolean unreachable = e.exitCode() == ExitCode.UNREACHABLE;
-            if (!unreachable && !(e instanceof ApiProblemException)) {
-                throw e;
-            }
-            throw new UserError(ExitCode.OUTCOME_UNKNOWN, "rollout " + rollout + " was requested, but "
-                    + (unreachable
-                            ? "no region with a quorum tells how it goes on"
-                            : "the cluster does not tell how it goes on (" + e.text() + ")")
-                    + "; follow it with `althing rollout watch " + rollout + "`", e);
         }
     }
 

@@ -20,11 +20,18 @@ final class RolloutResult {
 
     private RolloutResult() {}
 
+    /** Whether a rollout has succeeded for whoever waits depends on the targets; for any other they only add to what is shown. */
+    static RolloutShares served(ApiClient client, JsonNode whole) {
+        return Views.text(whole.path("rollout"), "state").equals("succeeded")
+                || ended(whole).equals(Optional.of(ExitCode.OK))
+                        ? new RolloutShares(whole.path("rollout"), RolloutShares.targets(client, whole))
+                        : RolloutShares.read(client, whole);
+    }
+
     /** A rollout's record does not tell what was stopped, rolled back or rolled out after it. At least one region has to serve its version. */
-    static int stillServed(ApiClient client, JsonNode whole, String id, Predicate<String> excused,
+    static int stillServed(RolloutShares served, JsonNode whole, String id, Predicate<String> excused,
             Consumer<String> progress) {
         String model = Views.text(whole.path("rollout"), "model");
-        var served = new RolloutShares(whole.path("rollout"), RolloutShares.targets(client, whole));
         List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).sorted()
                 .toList();
         List<String> left = regions.stream().filter(region -> !served.meantFor(region, id)).toList();
@@ -45,13 +52,13 @@ final class RolloutResult {
     }
 
     /** The regions that have yet to confirm the version of a rollout that has succeeded: the next one ends a monitoring without them. */
-    static List<String> behind(ApiClient client, JsonNode whole) {
+    static List<String> behind(RolloutShares served, JsonNode whole) {
         if (!Views.text(whole.path("rollout"), "state").equals("succeeded")) {
             return List.of();
         }
         String version = Views.text(whole.path("rollout"), "version");
         List<String> regions = whole.path("parts").valueStream().map(part -> Views.text(part, "region")).toList();
-        return RolloutShares.targets(client, whole).stream()
+        return served.targets().stream()
                 .filter(target -> Views.text(target, "stable").equals(version) && !target.path("confirmed").asBoolean()
                         && servesAnother(target, version))
                 .map(target -> Views.text(target, "region")).filter(regions::contains).toList();

@@ -52,6 +52,7 @@ final class RolloutWatch {
     /** How many were opened since the last event. */
     private int emptyStreams;
     private boolean shown;
+    private boolean justRequested;
     /** The rollout's state, as the output has it so far. */
     private volatile String shownState = "";
     /** The {@link System#nanoTime} until which regions may confirm a rollout that has succeeded. */
@@ -73,6 +74,16 @@ final class RolloutWatch {
         this.rollout = rollout;
     }
 
+    /** The cluster has answered a moment ago, so an outage is waited out from the start. */
+    int runAfterRequest(ApiClient operator, Predicate<String> excused) {
+        justRequested = true;
+        try {
+            return run(operator, false, excused);
+        } catch (UserError e) {
+            throw WatchOutage.afterRequest(rollout, e);
+        }
+    }
+
     int run(ApiClient reader, boolean untilMonitored) {
         return run(reader, untilMonitored, region -> false);
     }
@@ -83,7 +94,7 @@ final class RolloutWatch {
      * @param untilMonitored whether to stay while regions monitor the version
      * @param excused the regions that may have stopped serving the model
      */
-    int run(ApiClient reader, boolean untilMonitored, Predicate<String> excused) {
+    private int run(ApiClient reader, boolean untilMonitored, Predicate<String> excused) {
         Supplier<ApiClient> all = cluster.following(reader);
         while (true) {
             renewed = false;
@@ -91,7 +102,8 @@ final class RolloutWatch {
             ApiClient client = all.get().first(answering).connectedFirst();
             try (EventStream events = streams.open(client, lastSeen, () -> read(client).region())) {
                 ApiResponse now = read(client);
-                List<String> behind = RolloutResult.behind(client, now.json());
+                RolloutShares served = RolloutResult.served(client, now.json());
+                List<String> behind = RolloutResult.behind(served, now.json());
                 String state = Views.text(now.json().path("rollout"), "state");
                 boolean monitoring = state.equals("monitoring");
                 Optional<Integer> ended = RolloutResult.ended(now.json())
@@ -103,7 +115,6 @@ final class RolloutWatch {
                 if (ended.isPresent() && lastSeen.isPresent()) {
                     catchUp(client, events, state);
                 }
-                RolloutShares served = RolloutShares.read(client, now.json());
                 outage.answered(now.region());
                 if (shown && lastSeen.isEmpty() && !state.equals(shownState)) {
                     cluster.progress(GAP);
@@ -126,7 +137,7 @@ final class RolloutWatch {
                                 + " --until-monitored");
                     }
                     return ended.get() == ExitCode.OK
-                            ? RolloutResult.stillServed(client, now.json(), rollout, excused, cluster::progress)
+                            ? RolloutResult.stillServed(served, now.json(), rollout, excused, cluster::progress)
                             : RolloutResult.failure(cluster, now.json().path("rollout"));
                 }
                 requireReader();
@@ -201,7 +212,7 @@ final class RolloutWatch {
 
     /** Pauses if the cluster has answered before and may be restarting or electing a leader; else throws the error. */
     private void outlast(UserError error) {
-        if (!shown || !outage.outlasts(error)) {
+        if (!(shown || justRequested) || !outage.outlasts(error)) {
             throw error;
         }
         emptyStreams = 0;

@@ -47,6 +47,19 @@ final class WatchOutage {
         return true;
     }
 
+    /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */
+    static UserError afterRequest(String rollout, UserError error) {
+        boolean unreachable = error.exitCode() == ExitCode.UNREACHABLE;
+        if (!unreachable && !(error instanceof ApiProblemException)) {
+            return error;
+        }
+        return new UserError(ExitCode.OUTCOME_UNKNOWN, "rollout " + rollout + " was requested, but "
+                + (unreachable
+                        ? "no region with a quorum tells how it goes on"
+                        : "the cluster does not tell how it goes on (" + error.text() + ")")
+                + "; follow it with `althing rollout watch " + rollout + "`", error);
+    }
+
     /** A read has failed while the stream stays open. */
     void besideOpenStream() {
         if (!told.getAndSet(true)) {

@@ -1,15 +1,20 @@
 package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ExitCode;
+import io.althing.client.UserError;
 import io.althing.serving.oip.Datatype;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -97,6 +102,71 @@ class PipelineTest {
         us.answer(READ, 403, refusal);
 
         assertThat(run("rollout", "watch", ExitCodesTest.ID)).isEqualTo(exit);
+    }
+
+    @Test
+    void a_watch_outlasts_an_outage_that_follows_its_request() {
+        us.answer(START, 201, "{\"id\": \"" + ExitCodesTest.ID + "\"}").answer(EVENTS, 200, "").answer(READ, 502,
+                FakeRegion.UNTYPED);
+        us.beforeAnswer = () -> us.answer(READ, times(us, EVENTS) > 1 ? 200 : 502,
+                "{\"rollout\": {\"state\": \"aborted\"}}");
+
+        assertThat(run("rollout", "start", "m", "v2", "--watch")).as(told.toString()).isEqualTo(ExitCode.REFUSED);
+        assertThat(told.toString()).contains("was aborted");
+    }
+
+    @CommandLine.Command
+    static final class QuickStart implements Callable<UserError> {
+        @CommandLine.Mixin
+        private ClusterOptions cluster = new ClusterOptions();
+
+        @Override
+        public UserError call() {
+            return catchThrowableOfType(UserError.class,
+                    () -> new RolloutWatch(cluster, ExitCodesTest.ID, Duration.ofMillis(1))
+                            .runAfterRequest(cluster.reader(), region -> false));
+        }
+    }
+
+    @Test
+    void a_start_that_loses_the_quorum_while_it_watches_does_not_say_that_nothing_was_changed() {
+        us.answer(READ, 503, "{\"title\": \"No quorum\", \"detail\": \"nothing was changed\"}");
+        var start = new CommandLine(new QuickStart()).setErr(new PrintWriter(told));
+
+        start.execute("--target", target.toString());
+
+        UserError error = start.getExecutionResult();
+        assertThat(error.exitCode()).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+        assertThat(error.text()).contains("althing rollout watch " + ExitCodesTest.ID)
+                .doesNotContain("nothing was changed");
+    }
+
+    @Test
+    void a_watch_of_a_rollout_that_has_succeeded_reads_the_targets_once() {
+        us.answer(EVENTS, 200, "").answer(READ, 200, """
+                {"rollout": {"model": "m", "version": "v2", "state": "succeeded"}, "parts": [{"region": "us-east"}]}""")
+                .answer("GET /v1/models/m/serving", 200, """
+                        {"items": [{"region": "us-east", "stable": "v2", "confirmed": true}]}""");
+
+        assertThat(run("rollout", "watch", ExitCodesTest.ID)).isZero();
+        assertThat(times(us, "GET /v1/models/m/serving")).isOne();
+    }
+
+    @Test
+    void a_reason_that_looks_like_an_option_gets_a_remedy() {
+        assertThat(run("freeze", "--until", "1h", "--reason", "-hotfix window")).isEqualTo(ExitCode.USAGE);
+        assertThat(told.toString()).contains("a value that begins with -h is taken for that option");
+    }
+
+    @Test
+    void a_file_whose_version_is_gone_says_so() {
+        us.answer(ROLLOUTS, 200,
+                """
+                        {"items": [{"version": "v2", "reason": "nightly", "state": "succeeded", "scope": ["us-east", "eu-west"]}]}""");
+
+        run("rollout", "start", "-f", file);
+
+        assertThat(told.toString()).contains("m v2 was deleted or renamed since");
     }
 
     @Test

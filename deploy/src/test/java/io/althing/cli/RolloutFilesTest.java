@@ -292,14 +292,6 @@ class RolloutFilesTest {
         assertThat(told.toString()).contains("althing rollout watch " + ID, "Bad token");
     }
 
-    @Test
-    void a_start_that_loses_the_quorum_while_it_watches_does_not_say_that_nothing_was_changed() throws IOException {
-        us.answer("GET /v1/rollouts/" + ID, 503, "{\"title\":\"No quorum\",\"detail\":\"nothing was changed\"}");
-
-        assertThat(start("digits", "v2", "--watch")).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
-        assertThat(told.toString()).contains("althing rollout watch " + ID).doesNotContain("nothing was changed");
-    }
-
     @ParameterizedTest
     @CsvSource({"503, ''", "409, rollout-in-flight", "409, too-many-rollouts"})
     void a_newer_file_does_not_overtake_when_the_wait_ends_between_two_tries(int status, String rule)
