@@ -165,7 +165,9 @@ record Preview(RegistryState state, Actor reader) {
                                 : "\"Quarantine\"")
                 + " beside it."
                 + (served(model) ? ANOTHER : ""))
-                .orElse(served(model) ? ". To name a version, press \"Roll back\" beside it." : ".");
+                .orElse(served(model)
+                        ? ". To name a version, press \"Roll back\" beside it, or its button here."
+                        : ".");
     }
 
     /** The version that a rollback without a name means, if its refusal says that only a quarantine is left to do. */

@@ -155,7 +155,7 @@ final class RolloutCommands {
         try {
             client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json().path("waits")
                     .valueStream()
-                    .filter(wait -> Set.of("frozen", "failing").contains(Views.text(wait, "rule")))
+                    .filter(wait -> Set.of("frozen", "failing", "too-many-rollouts").contains(Views.text(wait, "rule")))
                     .map(wait -> "warning: " + Views.text(wait, "detail"))
                     .distinct().forEach(cluster::progress);
         } catch (UserError unanswered) {
@@ -209,7 +209,10 @@ final class RolloutCommands {
                     .sorted(Comparator.comparing(agent -> !Views.text(agent, "role").equals("leader")))
                     .flatMap(agent -> agent.path("analyses").valueStream()
                             .filter(analysis -> Views.text(analysis, "rollout").equals(rollout.value()))
-                            .map(analysis -> Views.text(analysis, "reason")).filter(reason -> !reason.isEmpty())
+                            .map(analysis -> Views.text(analysis, "reason") + (Views.text(analysis, "figures").isEmpty()
+                                    ? ""
+                                    : "; " + Views.text(analysis, "figures")))
+                            .filter(reason -> !reason.isEmpty())
                             .map(reason -> region + "'s analysis" + (agents.size() > 1 ? by(agent) : "") + ": "
                                     + reason))
                     .toList();

@@ -119,10 +119,12 @@ class AlthingTest extends AlthingSetUp {
 
         us.answer("GET /v1/agents", 200, """
                 {"items": [{"name": "backup", "role": "standby", "analyses": [{"rollout": "%1$s", "reason": "idle"}]},
-                  {"name": "main", "role": "leader", "analyses": [{"rollout": "%1$s", "reason": "overloaded"}]}]}"""
+                  {"name": "main", "role": "leader", "analyses": [{"rollout": "%1$s", "reason": "overloaded",
+                    "figures": "accuracy -13.39 points"}]}]}"""
                 .formatted(ID));
         run("rollout", "show", ID);
-        assertThat(out.toString().lines()).endsWith("us-east's analysis by main (leader): overloaded",
+        assertThat(out.toString().lines()).endsWith(
+                "us-east's analysis by main (leader): overloaded; accuracy -13.39 points",
                 "us-east's analysis by backup (standby): idle");
     }
 

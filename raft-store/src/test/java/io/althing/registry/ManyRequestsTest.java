@@ -62,6 +62,19 @@ class ManyRequestsTest {
     }
 
     @Test
+    void a_fix_that_is_let_out_of_a_freeze_is_told_who_takes_its_room() {
+        RolloutId fix = request(1);
+        town.advance(town.rollout(Town.V2), Town.AP);
+        freeze("digits");
+        FreezeId own = freeze("a1");
+        approve(fix);
+        town.does(Town.OPERATOR, new UnfreezeRollouts(own, List.of(), ""));
+
+        assertThat(StepGates.told(town.state(), fix, Town.AP, new Clock(Town.NOON, 0)).orElseThrow().detail())
+                .contains("the rollouts of digits (frozen) have begun", "Raise that limit");
+    }
+
+    @Test
     void twenty_frozen_rollouts_wait_beyond_the_limit() {
         List<RolloutId> requests = IntStream.range(0, 22).mapToObj(this::request).toList();
         freeze("a*");

@@ -138,9 +138,11 @@ final class Signals {
         double margin = metric.rule().promoteWithin().map(within -> allowed(metric, within))
                 .filter(within -> within > 0)
                 .orElseGet(() -> allowed(metric));
-        double least = metric.rule().kind() == MetricRule.Kind.RATE ? SMALLEST_LARGE_RATE : 0;
-        double large = margin > 0 ? margin : Math.max(least, Math.abs(stable(metric)) / 10);
-        return estimatedBeyond(metric, large);
+        double stable = Math.abs(stable(metric));
+        double tenth = metric.rule().kind() == MetricRule.Kind.RATE
+                ? Math.max(SMALLEST_LARGE_RATE, Math.min(stable, 1 - stable) / 10)
+                : stable / 10;
+        return estimatedBeyond(metric, margin > 0 ? margin : tenth);
     }
 
     private static boolean estimatedBeyond(AgentStatus.Metric metric, double loss) {
@@ -155,7 +157,8 @@ final class Signals {
     /** Whether a rate or a mean has failed although its average is within the margin: the test follows the latest users more closely. */
     static boolean diluted(AgentStatus.Metric metric) {
         return metric.failed() && metric.rule().kind() != MetricRule.Kind.QUANTILE
-                && !estimatedBeyond(metric, allowed(metric));
+                && !estimatedBeyond(metric, allowed(metric))
+                && (metric.rule().slo().isEmpty() || estimatedBeyond(metric, 0));
     }
 
     private static boolean beyond(AgentStatus.Metric metric, double loss) {

@@ -88,7 +88,7 @@ public final class StatusPage {
         node.put("model", state.model().value()).put("rollout", state.rollout().value()).put("step", state.step())
                 .put("weightBasisPoints", state.weightBasisPoints()).put("check", state.evidence().check())
                 .put("verdict", word(state.result()))
-                .put("reason", state.words()).put("wentBack", analysis.wentBack())
+                .put("reason", state.words()).put("figures", state.figures()).put("wentBack", analysis.wentBack())
                 .put("stepCanary", state.stepCanary()).put("stepStable", state.stepStable())
                 .put("stepMillis", state.stepLasted().toMillis());
         node.putObject("counted").put("users", analysis.counted().users()).put("labels", analysis.counted().labels());

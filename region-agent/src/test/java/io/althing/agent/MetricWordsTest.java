@@ -28,7 +28,8 @@ class MetricWordsTest {
     @ParameterizedTest
     @CsvSource({"-1200, -5070, 3290, 'accuracy -100.00 points (-100.00 to +100.00), too few users to tell'",
             "-300, -400, -200, accuracy -30.00 points (-40.00 to -20.00)",
-            "-10, -30, 10, accuracy -1.00 points (-3.00 to +1.00)",
+            "-90, -300, 30, 'accuracy -9.00 points (-30.00 to +3.00), too few users to tell'",
+            "-4, -30, 10, accuracy -0.40 points (-3.00 to +1.00)",
             "-0.03, -0.04, -0.02, accuracy -0.0030 points (-0.0040 to -0.0020)"})
     void a_large_loss_that_may_be_chance_is_called_so(double estimate, double low, double high, String words) {
         var rule = new MetricRule("accuracy", MetricRule.Kind.RATE, Optional.empty(), MetricRule.Bad.DECREASE,

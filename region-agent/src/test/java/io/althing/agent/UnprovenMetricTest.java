@@ -38,6 +38,7 @@ class UnprovenMetricTest extends UsersStory {
         RolloutId id = world.rollout(V2, AP);
         world.passes(15_000);
         assertThat(analysis().state().words()).doesNotContain("every gating metric").contains("not shown to be safe");
+        assertThat(StatusPage.json(world.station(AP).status())).contains("\"figures\":\"").contains(" points (");
 
         world.callVote(id);
         world.until("it votes", () -> !world.events(Event.VoteCast.class).isEmpty());

@@ -10,6 +10,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -84,14 +85,34 @@ final class RolloutLimit {
     private static boolean heldByFreeze(DecisionContext context, Rollout rollout) {
         var now = new Clock(context.at().time(), context.agreed());
         return frozen(context, rollout)
-                && !(context.follows(FeatureLevel.QUEUED_BESIDE_FREEZE) && rollout.scope().stream()
-                        .flatMap(region -> StepGates.next(context.state(), rollout.id(), region, now).stream())
+                && !(context.follows(FeatureLevel.QUEUED_BESIDE_FREEZE) && Rollbacks.parts(context.state(), rollout)
+                        .stream().filter(part -> !part.previous().equals(Optional.of(rollout.version())))
+                        .flatMap(part -> StepGates.next(context.state(), rollout.id(), part.region(), now).stream())
                         .anyMatch(wait -> wait.rule().equals(RULE)));
     }
 
     private static boolean frozen(DecisionContext context, Rollout rollout) {
-        return Rollbacks.parts(context.state(), rollout).stream()
-                .anyMatch(part -> Freezes.holding(context.state(), rollout, part, context.at().time()).isPresent());
+        return frozen(context.state(), rollout, context.at().time());
+    }
+
+    private static boolean frozen(RegistryState state, Rollout rollout, Instant at) {
+        return Rollbacks.parts(state, rollout).stream()
+                .anyMatch(part -> Freezes.holding(state, rollout, part, at).isPresent());
+    }
+
+    /** The wait for room, with the rollouts that take it. For people only. */
+    static Optional<StepGates.Wait> told(RegistryState state, StepGates.Wait wait, Instant at) {
+        if (!wait.rule().equals(RULE)) {
+            return Optional.empty();
+        }
+        List<Rollout> begun = approved(state).filter(rollout -> begun(state, rollout)).toList();
+        String names = begun.stream().limit(MOST_FROZEN)
+                .map(rollout -> rollout.model() + (frozen(state, rollout, at) ? " (frozen)" : ""))
+                .collect(Collectors.joining(", "));
+        return StepGates.wait(RULE, "waits for room: maxConcurrentRollouts is " + most(state) + ", and the rollouts of "
+                + names
+                + (begun.size() > MOST_FROZEN ? " and others" : "")
+                + " have begun. Raise that limit in the global policy, or let some of those end; waiting rollouts begin in the order of their models' names");
     }
 
     /** More rollouts than the limit may be due when a freeze ends, so a rollout's first step waits for room. */
