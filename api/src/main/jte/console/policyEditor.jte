@@ -9,6 +9,7 @@
 @elseif(page.commit().isPresent())<p class="doubtful">This file comes from commit <code>${page.commit().get().brief()}</code>. If <code>althing policy watch</code> follows that repository, it replaces a proposal from here when it restarts or the repository's file changes. To keep your change, download it and commit it.</p>
 @else<p>The regions vote on what you propose. If <code>althing policy watch</code> follows a copy of this file, change that too; otherwise it replaces your proposal when it restarts.</p>@endif
 @for(String fault : page.faultyFiles())<p class="doubtful">This editor begins with the last text that was proposed, since ${fault}. Paste that file here first, or saving over it loses its changes.</p>@endfor
+<p class="doubtful" id="kept" hidden>This is an earlier edit that this tab has kept, not the text that was proposed last. Its changes may have been taken back since. "Discard my changes" shows the proposed text.</p>
 <form id="policy" class="form editor" autocomplete="off" data-region="${region}" data-digest="${page.digest()}" data-name="${page.fileName()}" data-proposes="${page.proposes()}">
 <section><label>${page.fileName()} <textarea name="text" rows="26" spellcheck="false" autocapitalize="off">
 ${page.text()}</textarea></label>

@@ -3,7 +3,6 @@ package io.althing.console;
 import io.althing.registry.ModelName;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The form that compares two versions of a model.
@@ -17,10 +16,11 @@ public record VersionChoice(ModelName model, List<String> offered, boolean more,
         offered = List.copyOf(offered);
     }
 
-    /** A form that compares the version with the one registered before it, or else with the newest other; empty if there is no other. */
+    /** A form that compares the version with the one registered before it, or else with the newest, the older one first; empty if there is no other. */
     static Optional<VersionChoice> around(ModelName model, List<String> offered, boolean more, String version) {
-        return Stream.concat(offered.stream().skip(offered.indexOf(version) + 1L), offered.stream())
-                .filter(other -> !other.equals(version)).findFirst()
-                .map(other -> new VersionChoice(model, offered, more, other, version));
+        return offered.stream().dropWhile(other -> !other.equals(version)).skip(1).findFirst()
+                .map(before -> new VersionChoice(model, offered, more, before, version))
+                .or(() -> offered.stream().findFirst().filter(newest -> !newest.equals(version))
+                        .map(newest -> new VersionChoice(model, offered, more, version, newest)));
     }
 }

@@ -76,6 +76,7 @@ function replace(fresh) {
   for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(subject(details));
   const typed = new Map([...content.querySelectorAll('input, select')].map(input => [input.name, input.value]));
   const focused = document.activeElement;
+  const {top} = focused.getBoundingClientRect();
   patch(content, fresh);
   // a day that is half typed has no value, and setting that would empty it
   for (const input of content.querySelectorAll('input, select')) {
@@ -83,7 +84,8 @@ function replace(fresh) {
     if (value !== input.value && (!input.options || [...input.options].some(option => option.value === value))) input.value = value;
   }
   if (focused.isConnected) return;
-  const successor = [...content.querySelectorAll('[id], a, button, input, select')].find(each => identity(each) === identity(focused));
+  const successor = [...content.querySelectorAll('[id], a, button, input, select')].filter(each => identity(each) === identity(focused))
+    .sort((one, other) => Math.abs(one.getBoundingClientRect().top - top) - Math.abs(other.getBoundingClientRect().top - top))[0];
   successor?.focus({preventScroll: true});
   if (focused.type === 'text') successor?.setSelectionRange?.(focused.selectionStart, focused.selectionEnd);
 }

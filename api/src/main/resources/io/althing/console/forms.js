@@ -427,7 +427,7 @@ function newFreeze() {
     const end = new Date(until.value);
     const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
     form.querySelector('#until-note').textContent = `In your zone, ${zone}` + (isNaN(end) ? '.'
-      : `: a ${end.toLocaleDateString('en', {weekday: 'long'})}${end.getTimezoneOffset() ? `, ${end.toISOString().slice(0, 16).replace('T', ' ')} UTC` : ''}.`);
+      : `: a ${end.toLocaleDateString('en', {weekday: 'long'})}${end.getTimezoneOffset() ? `. In UTC that is ${end.toLocaleDateString('en', {weekday: 'long', timeZone: 'UTC'})}, ${end.toISOString().slice(0, 16).replace('T', ' ')}` : ''}.`);
   };
   until.value = inZone(morning(1));
   until.min = inZone(new Date(Date.now() + 60_000));
@@ -498,6 +498,7 @@ function editPolicy() {
   let warned;
   const cutOff = () => document.querySelector('#cut-off').textContent.trim();
   text.value = draft.text;
+  document.querySelector('#kept').hidden = draft.text === original;
 
   async function check() {
     const asked = text.value;

@@ -33,6 +33,7 @@ class PolicyEditorTest {
             browser.await("location.pathname === '/' && document.readyState === 'complete'");
             browser.open(region.base().resolve("/console/policies/edit").toString());
             browser.value(WITHOUT_QUORUM);
+            assertThat(browser.text()).doesNotContain("an earlier edit");
             browser.type("[name=text]", "mine");
             browser.press("Propose");
             browser.await(FAULT + ".includes('try 1')");
@@ -105,6 +106,7 @@ class PolicyEditorTest {
         browser.await("window.saved");
         browser.value("location.reload(); true");
         browser.await("window.saved === undefined && document.readyState === 'complete'");
+        assertThat(browser.text()).contains("This is an earlier edit that this tab has kept");
 
         browser.value(proposed.formatted("mine"));
         browser.type("[name=text]", "mine, and more");

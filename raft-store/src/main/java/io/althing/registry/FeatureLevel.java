@@ -192,7 +192,7 @@ public final class FeatureLevel {
     /** From this level on, a freeze does not keep the question of an earlier step open for a waiver. */
     public static final int SETTLED_QUESTIONS = 37;
 
-    /** From this level on, a rollout that waits only for room in one region counts as queued, even if another region is frozen. One that is frozen everywhere is accepted at the limit. */
+    /** From this level on, a rollout that waits only for room in one region counts as queued, even if another region is frozen. One that is frozen everywhere is accepted at the limit. An abort advises a rollback or stop elsewhere only in case of harm. */
     public static final int QUEUED_BESIDE_FREEZE = 38;
 
     private static final int OF_BUILD = Math.max(QUEUED_BESIDE_FREEZE, CommandRules.newest(Command.class));

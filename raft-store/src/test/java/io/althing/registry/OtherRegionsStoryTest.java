@@ -170,6 +170,7 @@ class OtherRegionsStoryTest {
         first.does(Town.OPERATOR, new Command.AbortRollout(id, "wait"));
         assertThat(first.rollout(id).why())
                 .startsWith("aborted by olga: wait; an earlier rollout brought v1 to us-east")
+                .contains("Only if it does harm there")
                 .endsWith("althing model stop digits --regions us-east --reason TEXT");
     }
 

@@ -178,7 +178,16 @@ final class Rollbacks {
                         || (after.follows(FeatureLevel.KEPT_TARGETS) && hasFromEarlier(after.state(), rollout, region)))
                 .toList();
         List<Region> inside = kept.stream().filter(region -> !outside.contains(region)).toList();
-        return (inside.isEmpty() ? "" : "; " + keeping(rollout, inside))
+        String stay = inside.isEmpty() ? "" : "; " + keeping(rollout, inside);
+        if (after.follows(FeatureLevel.QUEUED_BESIDE_FREEZE)) {
+            return stay
+                    + brought(rollout, outside,
+                            "Only if it does harm there, serve nothing instead, since there is no way back: "
+                                    + StopServing.command(rollout.model(), outside))
+                    + brought(rollout, regions,
+                            "Only if it does harm there: " + command(rollout.model(), rollout.version()));
+        }
+        return stay
                 + brought(rollout, outside,
                         "There is no way back; to serve nothing there: "
                                 + StopServing.command(rollout.model(), outside))
