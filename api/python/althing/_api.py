@@ -25,7 +25,7 @@ _DEADLINE_SECONDS = 10
 # A partitioned region says so only at the deadline.
 _FIRST_READ_SECONDS = 2
 _UPLOAD_SILENCE_SECONDS = 120
-_LARGE_BYTES = 1 << 20
+LARGE_BYTES = 1 << 20
 
 Key = Union[str, int, uuid.UUID]
 # Takes a region's address, and whether this is the first turn of the regions.
@@ -81,7 +81,7 @@ class Api:
         def send(api: str, _: bool) -> Answer:
             headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
             url = f"{api}/v1/artifacts/{file.digest}"
-            if file.size >= _LARGE_BYTES:
+            if file.size >= LARGE_BYTES:
                 with suppress(Unanswered):
                     there = self._ask("HEAD", url, {}, None, _DEADLINE_SECONDS)
                     if there.status == 200 and there.named and there.json["size"] == str(file.size):

@@ -15,7 +15,7 @@ from typing import Any
 from urllib.parse import quote
 
 from . import _examples, _files, _labels, _values, _watch
-from ._api import Api, Key
+from ._api import LARGE_BYTES, Api, Key
 from ._cluster import Cluster
 from ._errors import AlreadyExists, AlthingError, InvalidInput, NotFound, Refused, RolloutFailed, TimedOut, Unavailable
 from ._records import Json, Rollback, Rollout, Version, printable, rollout_of, version_of
@@ -114,7 +114,9 @@ class Client:
         with self._api.before_change(key):
             # finds a region with a quorum: a partitioned one takes files that the others cannot fetch
             self._api.get(path)
-            holders = {each: self._upload(each) for each in files}
+            # the node refuses a name that is taken without its files
+            taken = key is None and any(each.size >= LARGE_BYTES for each in files) and self._has(model, version)
+            holders = {each: None if taken else self._upload(each) for each in files}
         try:
             registered = version_of(self._api.post(path + "/versions", body, key))
         except Refused as error:
@@ -122,6 +124,12 @@ class Client:
             raise
         supplied = {self._api.node} if self._gather(holders) else set()
         return self._ready(registered, holders, supplied, seconds) if wait else registered
+
+    def _has(self, model: str, version: str) -> bool:
+        with contextlib.suppress(NotFound):
+            self.version(model, version)
+            return True
+        return False
 
     def _upload(self, file: _files.File) -> str | None:
         self._api.upload(file)

@@ -37,7 +37,7 @@ class Cluster:
             apis: list[tuple[str, str]] = [(each["region"], each["api"].rstrip("/")) for each in regions]
             operations: dict[str, str | None] = {each["region"]: None for each in regions}
             operations.update((each["region"], each["operations"].rstrip("/")) for each in regions if each.get("operations"))
-            authorities = self.file.parent / endpoints["authorities"] if "authorities" in endpoints else None
+            authorities = self.file.parent / endpoints["authorities"] if endpoints.get("authorities") is not None else None
         if not apis:
             raise InvalidInput(f"{self.file} names no regions; give a cluster's endpoints.json")
         self.apis, self.operations, self.authorities = apis, operations, authorities

@@ -8,12 +8,15 @@ import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Waits until a version that was just registered can be rolled out. */
 final class ReadyVersion {
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    /** Small files have arrived after a few of these. */
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
     private static final String NOT_READY = "registered-not-ready";
 
     private ReadyVersion() {}
@@ -33,6 +36,7 @@ final class ReadyVersion {
         JsonNode version = registered;
         String told = "";
         String trouble = "";
+        var limit = new RatePause(Duration.ofSeconds(1));
         while (!version.path("ready").asBoolean()) {
             String holders = "verified in " + Views.orNone(Views.join(version.path("verifiedIn")));
             if (Duration.ofNanos(System.nanoTime() - start).compareTo(patience) >= 0) {
@@ -46,7 +50,10 @@ final class ReadyVersion {
                 progress.accept("waiting for a majority of the regions to fetch " + name + "; " + holders);
                 told = holders;
             }
-            Thread.sleep(PAUSE);
+            long waited = System.nanoTime() - start;
+            long pause = Math.max(limit.due().toNanos(),
+                    Math.clamp(waited / 5, FIRST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos()));
+            TimeUnit.NANOSECONDS.sleep(Math.min(pause, patience.toNanos() - waited));
             try {
                 ApiResponse answer = client.get()
                         .need(patience.minusNanos(System.nanoTime() - start).compareTo(read.deadline()) < 0
@@ -57,7 +64,9 @@ final class ReadyVersion {
                     answering.accept(answer);
                 }
                 trouble = "";
+                limit.over();
             } catch (UserError e) {
+                limit.met(e);
                 if (e.exitCode() != ExitCode.UNREACHABLE
                         && !(e instanceof ApiProblemException said && said.problem().saysNothing())) {
                     throw new UserError(ExitCode.REFUSED,

@@ -48,11 +48,13 @@ final class RolloutWatch {
     private final Duration betweenReads;
     private final WatchOutage outage;
     private final WatchStreams streams;
+    private final RatePause rateLimit;
     private Optional<String> lastSeen = Optional.empty();
     /** How many were opened since the last event. */
     private int emptyStreams;
     private boolean shown;
     private boolean justRequested;
+    private boolean named;
     /** The rollout's state, as the output has it so far. */
     private volatile String shownState = "";
     /** The {@link System#nanoTime} until which regions may confirm a rollout that has succeeded. */
@@ -70,6 +72,7 @@ final class RolloutWatch {
         this.betweenReads = betweenReads;
         this.outage = new WatchOutage(cluster::progress, betweenReads.multipliedBy(OUTAGE), cluster.asksOneRegion());
         this.streams = new WatchStreams(cluster::progress);
+        this.rateLimit = new RatePause(betweenReads.dividedBy(TRIES_BETWEEN_READS));
         this.cluster = cluster;
         this.rollout = rollout;
     }
@@ -146,6 +149,7 @@ final class RolloutWatch {
                                 .equals("open-rollback-vote"))
                         .forEach(region -> requirePresent(client, region));
                 outage.over();
+                rateLimit.over();
                 Optional<CompletableFuture<Void>> limit = timeToConfirm(behind).map(left -> closeAfter(events, left));
                 Thread guard = Thread.ofVirtual()
                         .start(() -> closeIfCutOff(client.first(events.region()), events, now.json(), limit));
@@ -215,9 +219,14 @@ final class RolloutWatch {
         if (!(shown || justRequested) || !outage.outlasts(error)) {
             throw error;
         }
+        if (!shown && !named) {
+            named = true;
+            cluster.progress("the rollout is requested; to follow it later: althing rollout watch " + rollout);
+        }
         emptyStreams = 0;
         confirmBy = OptionalLong.empty();
-        pause(betweenReads.dividedBy(TRIES_BETWEEN_READS));
+        rateLimit.met(error);
+        pause(rateLimit.due().isZero() ? betweenReads.dividedBy(TRIES_BETWEEN_READS) : rateLimit.due());
     }
 
     /** A proxy may end each stream at once. */

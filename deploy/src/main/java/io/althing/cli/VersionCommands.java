@@ -193,7 +193,8 @@ final class VersionCommands {
         body.set("lineage", about.lineage.json());
         body.set("metrics", JsonNodes.tree(about.metrics));
         ApiClient client = cluster.client("operator").connectedFirst();
-        if (files.values().stream().anyMatch(ArtifactFile::isLarge)) {
+        boolean large = files.values().stream().anyMatch(ArtifactFile::isLarge);
+        if (large) {
             ApiResponse known = client.send(ApiRequest.get("/v1/models/" + model));
             if (HOPELESS.contains(known.status())) {
                 known.orThrow();
@@ -201,7 +202,10 @@ final class VersionCommands {
         }
         Supplier<ApiClient> followed = cluster.following(client);
         var supply = new FileSupply(followed, cluster::progress);
-        files.values().forEach(part -> supply.store(part, client));
+        // the node refuses a name that is taken without its files
+        if (!large || !client.send(ApiRequest.get("/v1/models/" + model + "/versions/" + version)).ok()) {
+            files.values().forEach(part -> supply.store(part, client));
+        }
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());
         ApiResponse registered = client.need(call);

@@ -112,7 +112,31 @@ class PipelineTest {
                 "{\"rollout\": {\"state\": \"aborted\"}}");
 
         assertThat(run("rollout", "start", "m", "v2", "--watch")).as(told.toString()).isEqualTo(ExitCode.REFUSED);
-        assertThat(told.toString()).contains("was aborted");
+        assertThat(told.toString()).containsOnlyOnce("to follow it later: althing rollout watch " + ExitCodesTest.ID)
+                .contains("was aborted");
+    }
+
+    @Test
+    void a_watch_asks_less_often_while_it_meets_a_rate_limit() {
+        us.answer(EVENTS, 200, "").answerOnce(READ, 200, "{\"rollout\": {\"state\": \"running\"}}").answer(READ, 429,
+                OF_PROXY);
+
+        watch();
+
+        assertThat(times(us, READ)).isLessThanOrEqualTo(12);
+    }
+
+    @Test
+    void a_large_file_is_not_sent_for_a_version_that_exists() throws IOException {
+        Path schema = Files.writeString(target.resolveSibling("io.json"), "{}");
+        Path large = Files.write(target.resolveSibling("m.pt"), new byte[32 << 20]);
+        us.answer("GET /v1/models/m", 200, "{}").answer("GET /v1/models/m/versions/v1", 200, "{}")
+                .answer("POST /v1/models/m/versions", 409,
+                        "{\"type\": \"https://althing.io/problems/already-exists\"}");
+
+        assertThat(run("version", "register", "m", "v1", large.toString(), "--untried", "--io-schema",
+                schema.toString(), "--detailed-exit-codes")).isEqualTo(6);
+        assertThat(us.asked).noneMatch(asked -> asked.line().contains("/v1/artifacts"));
     }
 
     @CommandLine.Command
