@@ -21,6 +21,7 @@ _PROBLEMS = "https://althing.io/problems/"
 # With these a node says that it has changed nothing, and that another may do better.
 _BUSY = (408, 429, 503, 507)
 _PAUSE_SECONDS = 0.5
+_LONGEST_PAUSE_SECONDS = 60
 _DEADLINE_SECONDS = 10
 # A partitioned region says so only at the deadline.
 _FIRST_READ_SECONDS = 2
@@ -40,6 +41,7 @@ class Api:
         self.node: str | None = None
         # When a node last said that it has no quorum, by time.monotonic().
         self.no_quorum_at = -math.inf
+        self._limit_pause = 0.0
         # The keys of changes that may have taken effect.
         self._unsettled: set[str] = set()
 
@@ -105,7 +107,7 @@ class Api:
         not_before: dict[str, float] = {}
         while True:
             first = not causes
-            worth_repeating = False
+            worth_repeating = limited = False
             self._cluster.follow()
             places = [(f"{region} at {api}", api) for region, api in self._cluster.apis]
             places = [each for each in places if only in (None, each[0])]
@@ -129,8 +131,9 @@ class Api:
                     unknown = worth_repeating = True
                     continue
                 if answer.status < 300 and answer.json and (answer.named or not self._in_maintenance(api, answer)):
-                    self.node = place
+                    self.node, self._limit_pause = place, 0.0
                     return answer.json
+                limited |= answer.status == 429 and not answer.retry_after
                 by_node = str(answer.json.get("type")).startswith(_PROBLEMS)
                 passing = (answer.status >= 500 or answer.status in _BUSY) and answer.json.get("rule") != "removed-since"
                 # a refused token says nothing of an earlier request with the same key
@@ -146,7 +149,10 @@ class Api:
                     not_before[place] = min(end, time.monotonic() + answer.retry_after)
             if not worth_repeating or time.monotonic() >= end:
                 raise self._given_up(causes, key if unknown else None)
-            time.sleep(_PAUSE_SECONDS)
+            if limited:
+                # a rate limit may count refused requests too, so steady asking would keep it shut
+                self._limit_pause = min(_LONGEST_PAUSE_SECONDS, 2 * self._limit_pause or _PAUSE_SECONDS)
+            time.sleep(max(_PAUSE_SECONDS, min(self._limit_pause, end - time.monotonic())))
 
     def _in_maintenance(self, api: str, answer: Answer) -> bool:
         """Such a proxy sends a notice or answers any path, unlike one that only drops the node's header."""

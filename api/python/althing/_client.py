@@ -147,7 +147,8 @@ class Client:
         return True
 
     def _ready(self, version: Version, holders: dict[_files.File, str | None], supplied: set[str | None], timeout: float) -> Version:
-        end = time.monotonic() + timeout
+        start = time.monotonic()
+        end = start + timeout
         name = f"{version.model} {version.version}"
         trouble = ""
         next_upload, pause = 0.0, 1.0
@@ -160,7 +161,7 @@ class Client:
                     " The regions go on fetching its files; see `althing status`."
                     " If the region that has a file is lost: althing artifact put FILE"
                 )
-            time.sleep(_POLL_SECONDS)
+            _pause(start)
             try:
                 version, trouble = self.version(version.model, version.version), ""
             except Unavailable:
@@ -247,7 +248,7 @@ class Client:
                 told = _tell(progress, ["no region answers with a quorum now; still watching"], told)
             if timeout is not None and time.monotonic() - start >= timeout:
                 raise TimedOut(f"the rollout has not ended after {timeout:g} s and goes on; watch it again\n{rollout}")
-            time.sleep(_POLL_SECONDS)
+            _pause(start)
 
     def rollback(
         self,
@@ -336,6 +337,11 @@ def _regions(regions: Iterable[str] | None) -> list[str] | None:
     if not names:
         raise InvalidInput("regions is empty; name regions, or leave it out to mean all")
     return names
+
+
+def _pause(start: float) -> None:
+    """A long wait asks less often."""
+    time.sleep(min(4 * _POLL_SECONDS, max(_POLL_SECONDS, (time.monotonic() - start) / 10)))
 
 
 def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:

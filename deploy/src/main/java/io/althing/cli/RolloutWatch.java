@@ -273,6 +273,10 @@ final class RolloutWatch {
                 if (now.isEmpty() && !Thread.currentThread().isInterrupted()) {
                     toConfirm.ifPresent(timer -> timer.cancel(false));
                     confirmBy = OptionalLong.empty();
+                    if (events.isNone()) {
+                        events.close();
+                        return;
+                    }
                     outage.besideOpenStream();
                 }
             }

@@ -203,12 +203,16 @@ final class VersionCommands {
         Supplier<ApiClient> followed = cluster.following(client);
         var supply = new FileSupply(followed, cluster::progress);
         // the node refuses a name that is taken without its files
-        if (!large || !client.send(ApiRequest.get("/v1/models/" + model + "/versions/" + version)).ok()) {
+        boolean taken = large && client.send(ApiRequest.get("/v1/models/" + model + "/versions/" + version)).ok();
+        if (!taken) {
             files.values().forEach(part -> supply.store(part, client));
         }
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());
         ApiResponse registered = client.need(call);
+        if (taken) {
+            files.values().forEach(part -> supply.store(part, client));
+        }
         supply.sendTo(registered);
         return cluster.print(waits
                 ? ReadyVersion.await(followed, registered.json(), Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),

@@ -18,10 +18,12 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Commands that run unattended, beside other jobs and behind proxies. */
@@ -83,6 +85,19 @@ class PipelineTest {
 
         assertThat(told.toString()).containsOnlyOnce("from time to time").contains("was aborted");
         assertThat(times(eu, EVENTS)).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {401, 502})
+    @Timeout(60)
+    void a_watch_without_a_stream_ends_when_its_reads_fail_for_good(int status) {
+        us.answer(EVENTS, 403, "{}").answer(READ, 200, "{\"rollout\": {\"state\": \"running\"}}");
+        us.beforeAnswer = () -> us.answer(READ, times(us, READ) > 3 ? status : 200,
+                "{\"rollout\": {\"state\": \"running\"}}");
+
+        watch();
+
+        assertThat(told.toString()).contains("HTTP " + status);
     }
 
     @Test
