@@ -68,6 +68,8 @@ class ManyRequestsTest {
         freeze("digits");
         FreezeId own = freeze("a1");
         approve(fix);
+        assertThat(StepGates.told(town.state(), fix, Town.AP, new Clock(Town.NOON, 0)).orElseThrow().detail())
+                .containsSubsequence("althing unfreeze", "it then waits for room");
         town.does(Town.OPERATOR, new UnfreezeRollouts(own, List.of(), ""));
 
         assertThat(StepGates.told(town.state(), fix, Town.AP, new Clock(Town.NOON, 0)).orElseThrow().detail())

@@ -145,7 +145,9 @@ public final class Approvals {
             return story.accepted();
         }
         Optional<Outcome> full = context.follows(FeatureLevel.RULES)
-                ? RolloutLimit.tooMany(context, rollout.model(), rollout.scope())
+                ? RolloutLimit.tooMany(context, rollout.model(),
+                        Rollbacks.parts(context.state(), rollout).stream().filter(RegionRollout::open)
+                                .map(RegionRollout::region).toList())
                 : Optional.empty();
         return Succession.refusal(context, rollout).or(() -> full).orElseGet(() -> {
             start(story, context, rollout);

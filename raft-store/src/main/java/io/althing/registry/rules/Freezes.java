@@ -191,7 +191,7 @@ final class Freezes {
         }
         if (rollout.state() == Rollout.State.PAUSED || rollout.state() == Rollout.State.AWAITING_APPROVAL) {
             return wait(state, rollout, part, at)
-                    .map(frozen -> new StepGates.Wait(wait.rule(), frozen.detail() + ". Also, " + wait.detail()));
+                    .map(frozen -> new StepGates.Wait(wait.rule(), frozen.detail() + "; also, " + wait.detail()));
         }
         return wait(state, rollout, part, at).filter(frozen -> wait.rule().equals("validation"))
                 .map(frozen -> new StepGates.Wait(frozen.rule(), frozen.detail() + ". " + wait.detail()));

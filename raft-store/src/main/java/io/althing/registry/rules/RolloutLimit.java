@@ -100,19 +100,25 @@ final class RolloutLimit {
                 .anyMatch(part -> Freezes.holding(state, rollout, part, at).isPresent());
     }
 
-    /** The wait for room, with the rollouts that take it. For people only. */
-    static Optional<StepGates.Wait> told(RegistryState state, StepGates.Wait wait, Instant at) {
-        if (!wait.rule().equals(RULE)) {
+    /** The wait for room, also behind a freeze, with the rollouts that take it. For people only. */
+    static Optional<StepGates.Wait> told(RegistryState state, Rollout rollout, StepGates.Wait wait, Instant at) {
+        if (!wait.rule().equals(RULE) && !wait.rule().equals(StepGates.FROZEN)) {
             return Optional.empty();
         }
+        return wait(state, rollout).map(plain -> new StepGates.Wait(wait.rule(), wait.rule().equals(RULE)
+                ? wait.detail().replace(plain.detail(), room(state, at))
+                : wait.detail() + "; as of now it then " + room(state, at)));
+    }
+
+    private static String room(RegistryState state, Instant at) {
         List<Rollout> begun = approved(state).filter(rollout -> begun(state, rollout)).toList();
         String names = begun.stream().limit(MOST_FROZEN)
                 .map(rollout -> rollout.model() + (frozen(state, rollout, at) ? " (frozen)" : ""))
                 .collect(Collectors.joining(", "));
-        return StepGates.wait(RULE, "waits for room: maxConcurrentRollouts is " + most(state) + ", and the rollouts of "
-                + names
+        return "waits for room: maxConcurrentRollouts is " + most(state) + ", and the rollouts of " + names
                 + (begun.size() > MOST_FROZEN ? " and others" : "")
-                + " have begun. Raise that limit in the global policy, or let some of those end; waiting rollouts begin in the order of their models' names");
+                + " have begun. Raise that limit in the global policy, or wait for their end; an abort makes room too, but"
+                + " undoes their promotions. Waiting rollouts begin in the order of their models' names";
     }
 
     /** More rollouts than the limit may be due when a freeze ends, so a rollout's first step waits for room. */

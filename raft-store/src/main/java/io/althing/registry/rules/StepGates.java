@@ -66,7 +66,8 @@ public final class StepGates {
         return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
                 .map(place -> Questions.withAgents(state, place, Freezes.beside(state, place, wait, now.time())
                         .or(() -> Questions.failing(state, place, wait)).or(() -> withoutPass(state, place, wait))
-                        .or(() -> lingering(state, place, wait)).or(() -> RolloutLimit.told(state, wait, now.time()))
+                        .or(() -> lingering(state, place, wait))
+                        .or(() -> RolloutLimit.told(state, place.rollout(), wait, now.time()))
                         .orElse(wait)))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
     }
