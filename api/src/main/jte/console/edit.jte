@@ -29,6 +29,7 @@
 @endif
 @if(page.act() != EditPage.Act.EDIT)<span hidden data-described="${page.described()}"></span>@endif
 @if(page.version().isEmpty() && page.act() != EditPage.Act.EDIT)<p class="note">With thousands of versions this takes seconds, and all other changes wait, also rollbacks.</p>@endif
+@if(page.version().isPresent() && page.act() != EditPage.Act.EDIT)<p class="note">Versions that have it as their parent keep its present name, and lose the link to it. Its page lists them under "Made from it".</p>@endif
 <p class="bad" role="alert"></p>
 <div class="actions"><button class="${page.act() == EditPage.Act.DELETE ? "stop" : "go"}">${page.act() == EditPage.Act.EDIT ? "Save" : page.act().label()}</button><a class="button" href="/console${page.path()}">Cancel</a></div></form></section>
 <script type="module" src="${Assets.address("forms.js")}"></script>

@@ -152,7 +152,12 @@ record TargetSummary(RegistryState state, ServingTarget target, PastRollouts pas
     /** A region that is to serve nothing keeps the fault of its target before, which is over once it has confirmed a person's stop. */
     private Optional<ServingTarget.Fault> fault() {
         return target.fault().filter(fault -> target.stable().isPresent() || !target.confirmed()
-                || Regions.leftWithNothing(state, target) || emptiedBy(fault));
+                || Regions.leftWithNothing(state, target) || (emptiedBy(fault) && !givenUp(fault.version())));
+    }
+
+    private boolean givenUp(VersionId version) {
+        return state.get(Table.VERSIONS, Table.key(target.model(), version))
+                .filter(found -> found.quarantine().isEmpty()).isEmpty();
     }
 
     /** Whether the region serves nothing because the fault took it out of a rollout; only the reason tells that from a stop. */

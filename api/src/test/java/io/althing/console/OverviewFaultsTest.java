@@ -48,6 +48,15 @@ class OverviewFaultsTest extends OverviewSetUp {
     }
 
     @Test
+    void a_first_version_that_did_not_load_needs_nobody_once_it_is_quarantined() {
+        firstVersionDoesNotLoad();
+        town.does(Town.OPERATOR,
+                new Command.RollbackModel(Town.DIGITS, Optional.of(Town.V1), Optional.empty(), List.of(), "given up"));
+
+        assertThat(needs()).doesNotContain("ap-south cannot serve digits v1: the file is damaged");
+    }
+
+    @Test
     void a_restore_does_not_hide_a_region_whose_first_version_did_not_load() {
         firstVersionDoesNotLoad();
         town.does(Town.ADMIN, new Command.RenewTargets(Town.DIGITS, "restored"));

@@ -1,6 +1,7 @@
 package io.althing.agent;
 
 import io.althing.canary.Effect;
+import io.althing.canary.StepStart;
 import io.althing.registry.MetricRule;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -37,6 +38,13 @@ final class MetricWords {
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
+    }
+
+    /** Without users of the stable version, nothing is compared any more. */
+    static Optional<String> past(int weight, List<AgentStatus.Metric> metrics) {
+        return Optional.of("the differences are from before all users had the version")
+                .filter(caveat -> weight == StepStart.FULL
+                        && metrics.stream().anyMatch(metric -> metric.effect().isPresent()));
     }
 
     /** For example {@code accuracy +0.41 points (-0.20 to +1.02)} or {@code latency_p95 x1.03 (0.98 to 1.09)}. */

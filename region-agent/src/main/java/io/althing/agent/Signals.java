@@ -151,7 +151,8 @@ final class Signals {
 
     /** Whether the test has proven the harm with too few users for an interval that shows it. */
     static boolean aheadOfInterval(AgentStatus.Metric metric) {
-        return metric.failed() && !beyond(metric, 0) && estimatedBeyond(metric, allowed(metric));
+        return metric.failed() && metric.rule().slo().isEmpty() && !beyond(metric, 0)
+                && estimatedBeyond(metric, allowed(metric));
     }
 
     /** Whether a rate or a mean has failed although its average is within the margin: the test follows the latest users more closely. */

@@ -80,6 +80,13 @@ class MetricWordsTest {
         assertThat(figures(List.of(metric)).contains("too few users")).isEqualTo(large);
     }
 
+    @ParameterizedTest
+    @CsvSource({"9800, false", "10000, true"})
+    void without_a_holdback_the_differences_are_called_old(int weight, boolean old) {
+        assertThat(MetricWords.past(weight, List.of(errors("errors", 1, points(1), Optional.empty()))).isPresent())
+                .isEqualTo(old);
+    }
+
     @Test
     void proven_harm_stands_without_a_range_that_denies_it() {
         var seen = errors("errors", 46, points(1), Optional.empty());

@@ -169,7 +169,7 @@ final class AnalysisPlan {
         return !over || !speaks || waits
                 ? Optional.empty()
                 : Optional.of(FindingPlan.tell(now, part, noData ? Finding.NO_DATA : Finding.INCONCLUSIVE,
-                        noData ? state.words() : state.basis()));
+                        state.basis()));
     }
 
     /** Whether a version has been without users for so long that the policy takes the canary back, even if the step had some before. */
