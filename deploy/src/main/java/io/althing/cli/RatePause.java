@@ -6,28 +6,38 @@ import java.time.Duration;
 
 /** How long a command that polls stays away from a rate limit. A limit may count refused requests too, so steady polling would keep it shut. */
 final class RatePause {
-    private static final int TOO_MANY = 429;
     /** In units of the first pause. */
     private static final int LONGEST = 60;
+    /** A proxy also answers 503 while its node restarts, and the command should notice the node's return soon. */
+    private static final int LONGEST_IF_UNAVAILABLE = 8;
 
     private final Duration first;
-    private int units;
+    private Duration due = Duration.ZERO;
 
     RatePause(Duration first) {
         this.first = first;
     }
 
     void met(UserError error) {
-        boolean limited = error instanceof ApiProblemException said && said.problem().status() == TOO_MANY;
-        units = limited ? Math.clamp(2L * units, 1, LONGEST) : 0;
+        if (error instanceof ApiProblemException said && said.pause().isPresent()) {
+            long unit = first.toNanos();
+            long doubled = Math.clamp(2 * due.toNanos(), unit,
+                    unit * (said.problem().unavailable() ? LONGEST_IF_UNAVAILABLE : LONGEST));
+            Duration asked = said.pause().orElseThrow();
+            due = asked.compareTo(first.multipliedBy(LONGEST)) > 0
+                    ? first.multipliedBy(LONGEST)
+                    : Duration.ofNanos(Math.max(doubled, asked.toNanos()));
+        } else {
+            over();
+        }
     }
 
     void over() {
-        units = 0;
+        due = Duration.ZERO;
     }
 
     /** Zero unless the last read met a rate limit. */
     Duration due() {
-        return first.multipliedBy(units);
+        return due;
     }
 }

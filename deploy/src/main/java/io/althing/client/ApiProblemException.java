@@ -1,10 +1,14 @@
 package io.althing.client;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /** The API answered with a problem. */
 public final class ApiProblemException extends UserError {
     private static final long serialVersionUID = 1L;
 
     private final transient ApiProblem problem;
+    private transient Optional<Duration> pause = Optional.empty();
 
     ApiProblemException(ApiProblem problem) {
         this(problem, exitCode(problem));
@@ -41,6 +45,16 @@ public final class ApiProblemException extends UserError {
     /** For a read whose failure would pass for a verdict if it had the code of a refusal. */
     public ApiProblemException unreachableIfUnanswered() {
         return problem.saysNothing() ? new ApiProblemException(problem, ExitCode.UNREACHABLE) : this;
+    }
+
+    ApiProblemException withPause(Optional<Duration> asked) {
+        pause = asked;
+        return this;
+    }
+
+    /** How long to stay away; empty if the answer is not that of a {@link RateLimit}. */
+    public Optional<Duration> pause() {
+        return pause;
     }
 
     /** What the API said. */

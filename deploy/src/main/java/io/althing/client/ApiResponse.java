@@ -116,9 +116,10 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
     public ApiResponse orThrow() {
         if (!ok()) {
             ApiProblem problem = problem();
-            throw !toChange && problem.outcomeUnknown()
+            ApiProblemException error = !toChange && problem.outcomeUnknown()
                     ? new ApiProblemException(problem, ExitCode.UNREACHABLE)
                     : new ApiProblemException(problem);
+            throw error.withPause(RateLimit.pause(status, headers));
         }
         return this;
     }

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 public enum ErrorKind {
     ALREADY_EXISTS, NOT_FOUND, NOT_NOW, REFUSED, USAGE, UNAVAILABLE, OUTCOME_UNKNOWN;
 
+    private static final int TOO_MANY = 429;
     private static final Pattern UNKNOWN_NAME = Pattern.compile("there is no (model|region) '");
 
     /** The kind that one of {@link ExitCode} stands for. */
@@ -21,6 +22,9 @@ public enum ErrorKind {
 
     /** The kind of a refusal by the API. */
     static ErrorKind of(ApiProblem problem) {
+        if (problem.status() == TOO_MANY) {
+            return NOT_NOW;
+        }
         return switch (problem.type()) {
             case "already-exists" -> ALREADY_EXISTS;
             case "not-found" -> NOT_FOUND;

@@ -209,6 +209,13 @@ class PipelineTest {
     }
 
     @Test
+    void a_change_that_meets_a_rate_limit_may_be_tried_later() {
+        us.answer("POST /v1/models", 429, OF_PROXY);
+
+        assertThat(run("model", "create", "m", "--detailed-exit-codes")).isEqualTo(ExitCode.NOT_NOW);
+    }
+
+    @Test
     void a_model_that_exists_and_cannot_be_read_is_no_refusal() {
         us.answer("POST /v1/models", 409, "{\"type\": \"https://althing.io/problems/already-exists\"}")
                 .answer("GET /v1/models/m", 429, OF_PROXY);
