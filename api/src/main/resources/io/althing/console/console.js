@@ -533,7 +533,11 @@ function takenBack(post, said, wanted, button) {
   }
   if (act === 'abort') {
     // the rollout's page names neither agents nor regions outside the rollout that have yet to leave its version
-    const asked = begunIn(said.id).then((begun = scope) => mayStillServe(said.model, version, target => begun.includes(target.region) || leaves(target)));
+    const asked = begunIn(said.id).then(async (begun = scope) => {
+      // a request for more regions that never began takes nothing back
+      const kept = !begun.length && (await read(`/v1/models/${said.model}/serving`, AbortSignal.timeout(1000)))?.items?.some(target => target.stable === version);
+      return mayStillServe(said.model, kept ? undefined : version, target => begun.includes(target.region) || leaves(target));
+    });
     return {result: 'The rollout is aborted.', asked};
   }
   if (act !== 'rollback') return undefined;

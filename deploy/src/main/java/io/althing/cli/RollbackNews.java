@@ -89,17 +89,27 @@ final class RollbackNews {
     /** Like {@link #printLate} after an abort, also for regions outside the rollout that have yet to leave its version. */
     void printLateToAbort(JsonNode rollout, PrintWriter out) throws InterruptedException {
         JsonNode version = rollout.path("version");
-        printLate(model + " " + version.asText(), begun(rollout).or(target -> leaves(target, version)),
-                out);
-        printAliases(version, out);
+        List<JsonNode> begun = begun(rollout);
+        printLate(model + " " + version.asText(),
+                target -> begun.contains(target.path("region")) || leaves(target, version), out);
+        // a request for more regions that never began takes nothing back
+        if (!begun.isEmpty() || !stableSomewhere(version)) {
+            printAliases(version, out);
+        }
     }
 
     /** The regions that took a step of the rollout; all of its regions if that cannot be read. */
-    private Predicate<JsonNode> begun(JsonNode rollout) {
+    private List<JsonNode> begun(JsonNode rollout) {
         List<JsonNode> idle = read("/v1/rollouts/" + Views.text(rollout, "id")).filter(ApiResponse::ok).stream()
                 .flatMap(answer -> answer.json().path("parts").valueStream())
                 .filter(part -> part.path("step").asInt() < 0).map(part -> part.path("region")).toList();
-        return among(rollout.path("scope")).and(target -> !idle.contains(target.path("region")));
+        return rollout.path("scope").valueStream().filter(region -> !idle.contains(region)).toList();
+    }
+
+    private boolean stableSomewhere(JsonNode version) {
+        return read("/v1/models/" + model + "/serving").filter(ApiResponse::ok).stream()
+                .flatMap(answer -> answer.json().path("items").valueStream())
+                .anyMatch(target -> target.path("stable").equals(version));
     }
 
     /** Gateways follow no alias, but a program that loads by one, or by a stage, goes on getting the version. */

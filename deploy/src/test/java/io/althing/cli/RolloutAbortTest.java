@@ -69,6 +69,17 @@ class RolloutAbortTest {
                         .contains("the alias production still points to v2", "althing alias set m production"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"v2, false", "v1, true"})
+    void the_abort_of_a_request_for_one_more_region_leaves_the_aliases_alone(String stable, boolean advised) {
+        us.answer(ALIASES, 200, "{\"items\": [{\"name\": \"production\", \"version\": \"v2\"}]}")
+                .answer("GET /v1/rollouts/" + ID, 200, "{\"parts\": [{\"region\": \"us-east\", \"step\": -1}]}")
+                .answer(SERVING, 200, """
+                        {"items": [{"region": "ap-south", "stable": "%s", "confirmed": true}]}""".formatted(stable));
+
+        assertThat(run("rollout", "abort", ID).contains("althing alias set")).isEqualTo(advised);
+    }
+
     @Test
     void an_abort_that_returns_to_a_quarantined_version_says_so() {
         String target = "{\"region\": \"us-east\", \"stable\": \"v1\", \"confirmed\": true}";
