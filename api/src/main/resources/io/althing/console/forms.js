@@ -538,7 +538,11 @@ function editPolicy() {
     clearTimeout(timer);
     timer = setTimeout(recheck, 300);
   });
-  form.querySelector('#discard').addEventListener('click', () => { sessionStorage.removeItem(key); location.reload(); });
+  form.querySelector('#discard').addEventListener('click', () => {
+    if (text.value !== original && !confirm('Discard your changes to this file?')) return;
+    sessionStorage.removeItem(key);
+    location.reload();
+  });
   form.querySelector('#download').addEventListener('click', async event => {
     if (event.detail > 1) return;
     // the text must be savable without a node, too
