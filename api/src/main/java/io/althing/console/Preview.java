@@ -99,7 +99,7 @@ record Preview(RegistryState state, Actor reader) {
                 " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
                         ? refused.rejection().detail().replaceFirst("To serve nothing: .*? --reason TEXT",
                                 refused.rejection().detail().contains(" --regions ")
-                                        ? "$0, or \"Roll back or stop in one region\" on the model's page"
+                                        ? "$0, or the stop for that region on the model's page"
                                         : "$0, or \"Stop serving\" on the model's page")
                                 + (version.isEmpty() ? canaries(model) : "")
                         : refused.rejection().detail().replaceFirst("\\. (?!Not confirmed yet).*", "")
