@@ -216,7 +216,8 @@ public final class CanaryAnalysis {
         Evidence evidence = evidence();
         Check.Totals totals = totals();
         Verdict verdict = new VerdictRule(settings, evidence, totals)
-                .verdict(new VerdictRule.Circumstances(ratio, unevenLabels(), lasted(time), silent, waived));
+                .verdict(new VerdictRule.Circumstances(ratio, MetricDoubts.unevenLabels(metrics.values()), lasted(time),
+                        silent, waived));
         return new Check(time, counts, totals, verdict, evidence);
     }
 
@@ -232,18 +233,12 @@ public final class CanaryAnalysis {
 
     /** Why means say nothing about safety: too much of one lay below 0, and was counted as 0. */
     public Optional<String> cutAtZero() {
-        return metrics.values().stream().filter(m -> m.settings().gating() && m.cut()).map(m -> m.settings().name())
-                .reduce((one, next) -> one + " and " + next)
-                .map(names -> "values of " + names + " are below 0, and count as 0; send gains and losses"
-                        + " as two metrics, or, only without a labelWindow, add the same number to each value");
+        return MetricDoubts.cutAtZero(metrics.values());
     }
 
     /** Why quantiles say nothing about safety: one lies outside the range in which values are told apart. */
     public Optional<String> offGrid() {
-        return metrics.values().stream().filter(m -> m.settings().gating() && m.offGrid()).map(m -> m.settings().name())
-                .reduce((one, next) -> one + " and of " + next)
-                .map(names -> "the quantile of " + names + " is not between 0.0001 and 250000, where values"
-                        + " can be compared; send them in another unit, and none below 0");
+        return MetricDoubts.offGrid(metrics.values());
     }
 
     /** The metric's source only guesses at values above this: nothing proves safety while the canary lies there. Not part of a snapshot. */
@@ -280,11 +275,6 @@ public final class CanaryAnalysis {
     /** How long it had taken by then. */
     public Duration lasted(Instant time) {
         return startedAt.map(from -> Duration.between(from, time)).orElse(Duration.ZERO);
-    }
-
-    private Optional<String> unevenLabels() {
-        return metrics.values().stream().filter(m -> m.settings().gating() && m.labelGuard().unevenBeyondDoubt())
-                .map(m -> m.settings().name()).findFirst();
     }
 
     private void countObservations() {
