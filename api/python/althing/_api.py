@@ -88,6 +88,10 @@ class Api:
                     there = self._ask("HEAD", url, {}, None, _DEADLINE_SECONDS)
                     if there.status == 200 and there.named and there.json["size"] == str(file.size):
                         return there
+                    # a refusal of the upload itself is read only after all was sent
+                    allowed = self._ask("GET", url + "/upload", {}, None, _DEADLINE_SECONDS)
+                    if allowed.status in (401, 403) and str(allowed.json.get("type")).startswith(_PROBLEMS):
+                        return allowed
             return exchange("PUT", url, headers, file.blocks(), _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
 
         self._in_turn(send, None, only=only)

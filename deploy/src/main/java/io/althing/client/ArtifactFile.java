@@ -88,8 +88,10 @@ public record ArtifactFile(Path file, String digest, long size) {
             if (state.ok()) {
                 return resume(client, state.region(), progress);
             }
-            // the client reads no answer before it has sent all; a node looks at the token before the digest
-            ApiResponse trial = client.send(ApiRequest.putBytes("/v1/artifacts/none", new byte[0]));
+            // the client reads no answer before it has sent all; a node of an earlier build looks at least at the token before the digest
+            ApiResponse trial = NOT_ALLOWED.contains(state.status()) && !state.errorOfProxy()
+                    ? state
+                    : client.send(ApiRequest.putBytes("/v1/artifacts/none", new byte[0]));
             if (NOT_ALLOWED.contains(trial.status())) {
                 trial.orThrow();
             }

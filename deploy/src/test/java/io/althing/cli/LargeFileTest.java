@@ -55,15 +55,17 @@ class LargeFileTest {
     @ParameterizedTest
     @CsvSource({"version register m v1 --untried, GET /v1/models/m, 404, false",
             "version register m v1 --untried, GET /v1/models/m, 401, false",
-            "version register m v1 --untried, PUT /v1/artifacts/none, 403, false",
-            "artifact put, PUT /v1/artifacts/none, 401, false", "artifact put, PUT /v1/artifacts/none, 403, false",
+            "version register m v1 --untried, GET /v1/artifacts/DIGEST/upload, 403, false",
+            "artifact put, PUT /v1/artifacts/none, 401, false",
+            "artifact put, GET /v1/artifacts/DIGEST/upload, 403, false",
             "version register m v1 --untried, GET /v1/models/m, 503, true",
             "artifact put, PUT /v1/artifacts/none, 400, true"})
     @Tag("long")
     void a_large_file_is_not_sent_if_it_is_sure_to_be_refused(String command, String question, int status,
             boolean sent, @TempDir Path dir) throws Exception {
         Path model = Files.write(dir.resolve("model.onnx"), new byte[16 << 20]);
-        String upload = "PUT /v1/artifacts/" + ArtifactFile.of(model).digest();
+        String digest = ArtifactFile.of(model).digest();
+        String upload = "PUT /v1/artifacts/" + digest;
         List<String> words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(List.of(model.toString(), "--token=secret", "--target=" + dir.resolve("endpoints.json")));
         if (command.startsWith("version")) {
@@ -73,7 +75,8 @@ class LargeFileTest {
         var told = new StringWriter();
         try (var region = new FakeRegion("us-east")) {
             region.answer("GET /v1/models/m", 200, "{}").answer(upload, 201, "{}")
-                    .answer("POST /v1/models/m/versions", 201, "{}").answer(question, status, "{}");
+                    .answer("POST /v1/models/m/versions", 201, "{}")
+                    .answer(question.replace("DIGEST", digest), status, "{}");
             FakeRegion.endpoints(region).write(dir.resolve("endpoints.json"));
             int exit = Cli.run(told, args);
             assertThat(region.asked).filteredOn(asked -> asked.line().equals(upload)).hasSize(sent ? 1 : 0);
