@@ -109,6 +109,16 @@ def _text(value: Any) -> str:
     return text if isinstance(value, str) else re.sub(r" at 0x[0-9a-fA-F]+", "", text)
 
 
+def _key(name: Any) -> Any:
+    """A set becomes a list, which cannot be a key."""
+    built = _builtin(name)
+    try:
+        hash(built)
+    except TypeError:
+        return str(built)
+    return built
+
+
 def _builtin(value: Any) -> Any:
     """With Python's own types at every depth, whose texts do not change with a library's release."""
     if isinstance(value, type):
@@ -125,7 +135,7 @@ def _builtin(value: Any) -> Any:
     labels = list(value.keys()) if dtype and hasattr(value, "keys") else []
     numbered = all(isinstance(label, Real) and label == place for place, label in enumerate(labels))
     if isinstance(value, dict) or (not numbered and len(set(labels)) == len(labels)):
-        return {_builtin(name): _builtin(each) for name, each in dict(value).items()}
+        return {_key(name): _builtin(each) for name, each in dict(value).items()}
     if dtype.startswith(_LOSSY):
         value = list(value.to_numpy() if dtype.startswith("float") and hasattr(value, "to_numpy") else value)
     if isinstance(value, (set, frozenset)):

@@ -275,6 +275,14 @@ class ClientTest(unittest.TestCase):
         self.client._api.upload(file)
         self.assertEqual(["weights"], sent)
 
+    def test_a_large_file_is_not_sent_with_a_token_that_may_not_upload(self):
+        file = _files.File("weights", "other", os.urandom(1 << 20))
+        file.blocks = lambda: self.fail("sent")
+        self.assertRaises(althing.NotPermitted, althing.Client(token=TOKENS["viewer"])._api.upload, file)
+
+    def test_a_set_may_be_a_key_within_a_parameter(self):
+        self.assertEqual(_values.texts({"costs": {frozenset([2, 1]): 3}}), {"costs": "{'[1, 2]': 3}"})
+
     def test_a_name_may_come_from_an_enum(self):
         names = Enum("Names", {"MODEL": self.model, "VERSION": "e1"}, type=str)
         self.client.create_model(Enum("Plain", {"MODEL": self.model}).MODEL)
