@@ -63,9 +63,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         var preview = new Preview(state, layout.actor());
         String unnamed = served.isEmpty() && !preview.takesBack(model, present)
                 ? " As of now, no region is to serve this model."
-                        + (targets.isEmpty() || !named.isEmpty()
-                                ? ""
-                                : " To name a version, press \"Quarantine\" beside it, unless it is quarantined already.")
+                        + (targets.isEmpty() || !named.isEmpty() ? "" : howToName(state, targets))
                 : preview.rollback(model, Optional.empty(), present);
         Map<Optional<VersionId>, String> effects = new HashMap<>(Map.of(Optional.empty(), unnamed));
         Stream.of(served.stream(), targets.stream().flatMap(target -> Regions.lingering(state, target).stream()),
@@ -85,6 +83,12 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                         && (named.isEmpty() || !present.isEmpty()),
                 present, Segment.heldBy(state, model).map(Segment::model),
                 !Segment.of(state, model).isEmpty(), served, effects, bases, preview.stop(model, present));
+    }
+
+    private static String howToName(RegistryState state, List<ServingTarget> targets) {
+        return targets.stream().allMatch(target -> Regions.lingering(state, target).isEmpty())
+                ? " To name a version, press \"Quarantine\" beside it, unless it is quarantined already."
+                : " To name a version that a region may still serve, press \"Roll back\" beside it.";
     }
 
     /** Who can take the version from the regions outside the reader's roles; empty if none has it. */

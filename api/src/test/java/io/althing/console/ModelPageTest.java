@@ -113,6 +113,15 @@ class ModelPageTest {
     }
 
     @Test
+    void after_a_stop_the_emergency_rollback_names_the_button_that_the_version_has() {
+        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "harm"));
+        assertThat(page().recall().words()).contains("press \"Roll back\" beside it");
+
+        town.confirmAll();
+        assertThat(page().recall().words()).contains("press \"Quarantine\" beside it");
+    }
+
+    @Test
     void a_version_is_not_shown_as_gone_from_a_region_that_has_not_confirmed_its_rollback() {
         town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
