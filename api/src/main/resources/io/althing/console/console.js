@@ -225,6 +225,8 @@ function ask(button, reason = '') {
   warnInDialog();
   dialog.showModal();
   words.focus();
+  // on a low screen the focus has scrolled the question away
+  dialog.scrollTop = 0;
 }
 
 const servedButtons = (page = content) => [...page.querySelectorAll('td .stop[data-post$="/rollback"]:not([data-beyond])')];

@@ -576,6 +576,7 @@ function editPolicy() {
     sessionStorage.removeItem(key);
     return '/console/policies';
   });
+  document.addEventListener('visibilitychange', () => document.hidden || recheck());
   recheck();
 }
 
