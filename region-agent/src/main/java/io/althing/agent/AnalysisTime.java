@@ -2,10 +2,14 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
 import io.althing.canary.CanaryAnalysis;
+import io.althing.canary.Check;
+import io.althing.registry.RegionPolicy;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -17,7 +21,9 @@ final class AnalysisTime {
     private static final Duration LONGEST_PASS = Duration.ofSeconds(5);
 
     private final CanaryAnalysis analysis;
+    /** How long the labels that decide anything are waited for. */
     private final Duration awaited;
+    private final boolean waitsForUsers;
     private Optional<AgentTime> seenAt = Optional.empty();
     private Optional<Instant> storedAt = Optional.empty();
     private Optional<Duration> beforeStart = Optional.empty();
@@ -34,11 +40,13 @@ final class AnalysisTime {
     private Duration canarySeen = Duration.ZERO;
     private Duration stableSeen = Duration.ZERO;
     private Duration unseen = Duration.ZERO;
+    /** How long the step has waited for the first user of a version. */
+    private Duration empty = Duration.ZERO;
 
-    /** @param awaited how long the labels that decide anything are waited for */
-    AnalysisTime(CanaryAnalysis analysis, Duration awaited) {
+    AnalysisTime(CanaryAnalysis analysis, RegionPolicy policy) {
         this.analysis = analysis;
-        this.awaited = awaited;
+        this.awaited = PolicyTraits.awaited(policy);
+        this.waitsForUsers = policy.analysis().onNoData() == RegionPolicy.OnNoData.WAIT;
     }
 
     /** Goes on from what {@link #keptUntil} gave before a restart. */
@@ -77,6 +85,7 @@ final class AnalysisTime {
         canarySeen = Duration.ZERO;
         stableSeen = Duration.ZERO;
         unseen = Duration.ZERO;
+        empty = Duration.ZERO;
         watchedEarlier = earlier;
         beforeStep = analysis.lasted(now.wall());
         beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
@@ -92,6 +101,25 @@ final class AnalysisTime {
         canarySeen = Absence.requests(windows.canary(), visits.canary()) > 0 ? stepLasted() : canarySeen;
         stableSeen = Absence.requests(windows.stable(), visits.stable()) > 0 ? stepLasted() : stableSeen;
         unseen = stepLasted().minus(canarySeen.compareTo(stableSeen) < 0 ? canarySeen : stableSeen);
+    }
+
+    /** Closes the check. If it ends a wait for users, the analysis gets that time back: its first user would otherwise find it used up. */
+    Check close(AgentTime now) {
+        Check check = analysis.closeCheck(now.wall());
+        if (Math.min(check.totals().stepCanary(), check.totals().stepStable()) == 0) {
+            boolean waits = waitsForUsers && !lacking && (canarySeen.isZero() || stableSeen.isZero());
+            empty = waits ? stepLasted().plus(watchedEarlier) : empty;
+            return check;
+        }
+        if (empty.isZero()) {
+            return check;
+        }
+        Duration back = Collections.min(List.of(empty, analysis.lasted(now.wall())));
+        empty = Duration.ZERO;
+        analysis.clockSet(back);
+        beforeStep = beforeStep.minus(back);
+        beforeStart = beforeStart.map(before -> before.minus(back));
+        return analysis.again(check.counts(), now.wall());
     }
 
     /** For how much of the step's time one of the versions had been without users at the last check. */

@@ -92,7 +92,7 @@ final class RolloutAnalysis {
         this.history = new CheckHistory(subject, checks, earlierChecks);
         this.hindrances = new Hindrances(subject, labels);
         this.bandit = new BanditWeight(analysis, interval());
-        this.time = new AnalysisTime(analysis, PolicyTraits.awaited(subject.policy()));
+        this.time = new AnalysisTime(analysis, subject.policy());
     }
 
     private void note(Check check) {
@@ -284,7 +284,7 @@ final class RolloutAnalysis {
         Feed.all(analysis, subject.policy(), windows.withoutOutage());
         PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Mirror.class)
                 .ifPresent(copies -> Feed.mirrored(analysis, subject.policy(), windows));
-        Check check = analysis.closeCheck(now.wall());
+        Check check = time.close(now);
         history.add(check);
         note(check);
         current = true;
