@@ -433,6 +433,8 @@ async function send() {
     const doubt = !sent.unsettled ? '' : version ? 'Your earlier try may have taken effect; then "Cancel" does not undo it. '
       : 'Your earlier try may have taken effect and caused this; then "Cancel" does not undo it, and the same request changes nothing more. ';
     fault.textContent = `${doubt}Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
+    // screen readers announce only the alert
+    fault.prepend(Object.assign(document.createElement('span'), {className: 'visually-hidden', textContent: `${news} `}));
     lock(false);
     return;
   }
