@@ -1,15 +1,13 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
+import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.Check;
 import io.althing.registry.RegionPolicy;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,8 +38,11 @@ final class AnalysisTime {
     private Duration canarySeen = Duration.ZERO;
     private Duration stableSeen = Duration.ZERO;
     private Duration unseen = Duration.ZERO;
-    /** How long the step has waited for the first user of a version. */
-    private Duration empty = Duration.ZERO;
+    private boolean canaryCame;
+    private boolean stableCame;
+    /** Whether the step waits for the first user of a version. */
+    private boolean stopped;
+    private Duration waited = Duration.ZERO;
 
     AnalysisTime(CanaryAnalysis analysis, RegionPolicy policy) {
         this.analysis = analysis;
@@ -70,8 +71,11 @@ final class AnalysisTime {
     private void advance(AgentTime now, boolean held) {
         storedAt.ifPresent(before -> analysis.clockSet(Duration.between(before, now.wall())));
         storedAt = Optional.empty();
-        seenAt.ifPresent(before -> analysis.clockSet(Duration.between(before.wall(), now.wall())
-                .minus(held ? Duration.ZERO : now.since(before.nanos()))));
+        seenAt.ifPresent(before -> {
+            Duration passed = held ? Duration.ZERO : now.since(before.nanos());
+            waited = stopped ? waited.plus(passed) : waited;
+            analysis.clockSet(Duration.between(before.wall(), now.wall()).minus(stopped ? Duration.ZERO : passed));
+        });
         seenAt = Optional.of(now);
     }
 
@@ -85,7 +89,10 @@ final class AnalysisTime {
         canarySeen = Duration.ZERO;
         stableSeen = Duration.ZERO;
         unseen = Duration.ZERO;
-        empty = Duration.ZERO;
+        canaryCame = false;
+        stableCame = false;
+        stopped = false;
+        waited = Duration.ZERO;
         watchedEarlier = earlier;
         beforeStep = analysis.lasted(now.wall());
         beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
@@ -98,28 +105,26 @@ final class AnalysisTime {
         counting |= windows.canary().requests() > 0;
         lacking = !complete;
         completeAt = complete ? now.nanos() : completeAt;
-        canarySeen = Absence.requests(windows.canary(), visits.canary()) > 0 ? stepLasted() : canarySeen;
-        stableSeen = Absence.requests(windows.stable(), visits.stable()) > 0 ? stepLasted() : stableSeen;
+        if (Absence.requests(windows.canary(), visits.canary()) > 0) {
+            canaryCame = true;
+            canarySeen = stepLasted();
+        }
+        if (Absence.requests(windows.stable(), visits.stable()) > 0) {
+            stableCame = true;
+            stableSeen = stepLasted();
+        }
         unseen = stepLasted().minus(canarySeen.compareTo(stableSeen) < 0 ? canarySeen : stableSeen);
     }
 
-    /** Closes the check. If it ends a wait for users, the analysis gets that time back: its first user would otherwise find it used up. */
-    Check close(AgentTime now) {
-        Check check = analysis.closeCheck(now.wall());
-        if (Math.min(check.totals().stepCanary(), check.totals().stepStable()) == 0) {
-            boolean waits = waitsForUsers && !lacking && (canarySeen.isZero() || stableSeen.isZero());
-            empty = waits ? stepLasted().plus(watchedEarlier) : empty;
-            return check;
-        }
-        if (empty.isZero()) {
-            return check;
-        }
-        Duration back = Collections.min(List.of(empty, analysis.lasted(now.wall())));
-        empty = Duration.ZERO;
-        analysis.clockSet(back);
-        beforeStep = beforeStep.minus(back);
-        beforeStart = beforeStart.map(before -> before.minus(back));
-        return analysis.again(check.counts(), now.wall());
+    /** Stops the time while the step waits for the first user of a version, who would otherwise find it used up. A blocked step uses its time. */
+    void judged(AnalysisState state, boolean monitors) {
+        stopped = waitsForUsers && !monitors && Math.min(state.stepCanary(), state.stepStable()) == 0
+                && (state.result().sound() ? !(canaryCame && stableCame) : state.idle());
+    }
+
+    /** For how long the step's time was stopped. */
+    Duration waited() {
+        return waited;
     }
 
     /** For how much of the step's time one of the versions had been without users at the last check. */

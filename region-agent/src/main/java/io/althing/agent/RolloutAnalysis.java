@@ -128,8 +128,7 @@ final class RolloutAnalysis {
 
     AnalysisMemory memory() {
         return new AnalysisMemory(3, subject.rollout(), Blob.of(analysis.snapshot()), history.checks(),
-                history.earlier(),
-                Optional.empty(), hindrances.labels(), Optional.empty(),
+                history.earlier(), Optional.empty(), hindrances.labels(), Optional.empty(),
                 step < 0
                         ? interrupted
                         : Optional.of(new RunningStep(step, weight, Optional.of(time.keptOfStep().toMillis()),
@@ -284,10 +283,11 @@ final class RolloutAnalysis {
         Feed.all(analysis, subject.policy(), windows.withoutOutage());
         PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Mirror.class)
                 .ifPresent(copies -> Feed.mirrored(analysis, subject.policy(), windows));
-        Check check = time.close(now);
+        Check check = analysis.closeCheck(now.wall());
         history.add(check);
         note(check);
         current = true;
+        time.judged(state(), PolicyTraits.monitors(subject.policy(), step));
         nextCheck = due(now) ? now.nanos() + interval().toNanos() : nextCheck;
         explored().ifPresent(explore -> bandit.chooseIfDue(explore, now));
         if (settleAt.filter(at -> now.nanos() >= at).isPresent()) {
@@ -321,13 +321,13 @@ final class RolloutAnalysis {
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 back.filter(harm -> !harm.critical()).isPresent(),
-                MetricWords.figures(hindrances.lostFigures().or(() -> MetricWords.past(weight, metrics())), metrics(),
+                MetricWords.figures(MetricWords.past(weight, metrics()).or(hindrances::lostFigures), metrics(),
                         mirrored),
                 step < 0 || explored().isPresent() ? bandit.chosen() : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
-                waiting.state(troubles.keySet(), Signals.doubted(differences()), doubt.isPresent()));
+                waiting.state(troubles.keySet(), Signals.doubted(differences()), doubt.isPresent(), time.waited()));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

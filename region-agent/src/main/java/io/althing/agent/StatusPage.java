@@ -90,7 +90,7 @@ public final class StatusPage {
                 .put("verdict", word(state.result()))
                 .put("reason", state.words()).put("figures", state.figures()).put("wentBack", analysis.wentBack())
                 .put("stepCanary", state.stepCanary()).put("stepStable", state.stepStable())
-                .put("stepMillis", state.stepLasted().toMillis());
+                .put("stepMillis", state.stepAge().toMillis());
         node.putObject("counted").put("users", analysis.counted().users()).put("labels", analysis.counted().labels());
         ArrayNode path = node.putArray("path");
         thinned(analysis.path(), points).forEach(point -> path.addObject().put("check", point.check())

@@ -30,7 +30,6 @@ class FirstUsersTest extends UsersStory {
         RolloutId id = waitsForUsers(onInconclusive, waited);
         if (restart) {
             world.station(AP).restart();
-            world.passes(3_000);
         }
         users.perTick = 1;
         world.passes(10_000);
@@ -40,6 +39,43 @@ class FirstUsersTest extends UsersStory {
 
         users.perTick = 50;
         world.until("the version has all users", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_later_step_has_its_whole_time_after_a_wait() {
+        policy(steps("{setWeight: 10}, {pause: {duration: 16s}}, {setWeight: 25}, {pause: {duration: 3s}}"),
+                BRISK + ", onInconclusive: rollback", "{name: error_rate, kind: rate, bad: increase}");
+        users.perTick = 50;
+        world.rollout(V2, AP);
+        world.until("the second step", () -> world.weight(AP) == 2_500);
+        users.perTick = 0;
+        world.passes(60_000);
+
+        users.perTick = 1;
+        world.passes(10_000);
+
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+    }
+
+    @Test
+    void a_canary_that_turns_its_first_users_away_has_time_to_recover() {
+        waitsForUsers("rollback", 60);
+        users.perTick = 20;
+        users.turnedAway = 1;
+        world.passes(2_000);
+        users.turnedAway = 0;
+
+        world.until("the version has all users", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void the_status_tells_how_long_the_step_has_waited_and_gives_no_verdict() {
+        waitsForUsers("pause", 60);
+
+        assertThat(world.station(AP).status().analyses()).singleElement().satisfies(analysis -> {
+            assertThat(analysis.state().stepAge().toSeconds()).isBetween(55L, 60L);
+            assertThat(analysis.state().words()).doesNotContain("undecided");
+        });
     }
 
     @Test

@@ -55,6 +55,8 @@ class IdleRestartTest extends UsersStory {
         prometheus.down = true;
         users.perTick = 40;
         world.passes(3_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
+        world.passes(6_000);
         assertThat(world.state(id)).isEqualTo(Rollout.State.ROLLED_BACK);
     }
 

@@ -185,7 +185,7 @@ final class AnalysisPlan {
     }
 
     static boolean overdue(RegionView.Part part, AnalysisState state) {
-        return state.stepLasted().toMillis() >= longest(part);
+        return state.stepAge().toMillis() >= longest(part);
     }
 
     /** Whether time is up for an analysis that lacks something. One that had its result has as long again for each step, and after a lost pass. */

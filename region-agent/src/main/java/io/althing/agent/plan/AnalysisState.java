@@ -58,8 +58,13 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     }
 
     /** Whether the step is empty, and the agent knows that nobody came to it who could have been counted. */
-    boolean idle() {
+    public boolean idle() {
         return visitors == Visitors.NONE && stepCanary + stepStable == 0;
+    }
+
+    /** {@link #stepLasted}, with the time for which the step has waited for the first user of a version. */
+    public Duration stepAge() {
+        return stepLasted.plus(waiting.forUsers());
     }
 
     /** The reason and as many figures as fit, for the audit log: the agent forgets an analysis when its rollout ends. */
@@ -90,17 +95,19 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
     }
 
     /**
-     * What happened while the step waited with its pass, or for a person's answer.
+     * What happened while the step waited: with its pass, for a person's answer, or for users.
      *
      * @param passedUntil how much of {@code stepLasted} was over when the step last had its pass
      * @param blocked whether the step could not pass now, for another cause than missing numbers
      * @param doubtful whether a metric that looks worse than allowed would hold the step up, even if nothing else did
      * @param worsened whether the canary is worse than at an earlier time of this wait
      * @param stoodByUntil how much of {@code stepLasted} was over when the agent last did not lead
+     * @param forUsers how long the step has waited for the first user of a version, which is no part of {@code stepLasted}
      */
     public record Waiting(Duration passedUntil, boolean blocked, boolean doubtful, boolean worsened,
-            Duration stoodByUntil) {
-        public static final Waiting NONE = new Waiting(Duration.ZERO, false, false, false, Duration.ZERO);
+            Duration stoodByUntil, Duration forUsers) {
+        public static final Waiting NONE = new Waiting(Duration.ZERO, false, false, false, Duration.ZERO,
+                Duration.ZERO);
     }
 
     /** Only an agent whose gateway splits the traffic knows that there were none. */

@@ -153,6 +153,6 @@ public final class RollCallPlan {
     }
 
     private static boolean unused(AnalysisState state) {
-        return state.lasted().compareTo(LEASE) >= 0 && !state.counted();
+        return state.lasted().plus(state.waiting().forUsers()).compareTo(LEASE) >= 0 && !state.counted();
     }
 }
