@@ -79,22 +79,30 @@ class Api:
 
     def upload(self, file: File, *, only: str | None = None) -> None:
         """With `only`, a value of `node`, no other region is asked."""
+        asked: set[str] = set()
 
         def send(api: str, _: bool) -> Answer:
-            headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
             url = f"{api}/v1/artifacts/{file.digest}"
-            if file.size >= LARGE_BYTES:
-                with suppress(Unanswered):
-                    there = self._ask("HEAD", url, {}, None, _DEADLINE_SECONDS)
-                    if there.status == 200 and there.named and there.json["size"] == str(file.size):
-                        return there
-                    # a refusal of the upload itself is read only after all was sent
-                    allowed = self._ask("GET", url + "/upload", {}, None, _DEADLINE_SECONDS)
-                    if allowed.status in (401, 403) and str(allowed.json.get("type")).startswith(_PROBLEMS):
-                        return allowed
+            # only once, since the questions would use up a rate limit before each try
+            if file.size >= LARGE_BYTES and api not in asked:
+                asked.add(api)
+                if instead := self._instead_of_upload(url, file.size):
+                    return instead
+            headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
             return exchange("PUT", url, headers, file.blocks(), _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
 
         self._in_turn(send, None, only=only)
+
+    def _instead_of_upload(self, url: str, size: int) -> Answer | None:
+        """An answer that the node has the file, or would refuse it. The upload's own answer is read only after all was sent."""
+        with suppress(Unanswered):
+            there = self._ask("HEAD", url, {}, None, _DEADLINE_SECONDS)
+            if there.status == 429 or (there.status == 200 and there.named and there.json["size"] == str(size)):
+                return there
+            state = self._ask("GET", url + "/upload", {}, None, _DEADLINE_SECONDS)
+            if state.status == 429 or (state.status in (401, 403) and str(state.json.get("type")).startswith(_PROBLEMS)):
+                return state
+        return None
 
     def _bearer(self) -> dict[str, str]:
         return {"Authorization": "Bearer " + self._cluster.token()}
@@ -191,7 +199,7 @@ def _unknown(key: str, tried: str) -> OutcomeUnknown:
 def _of_proxy(status: int) -> str:
     remedy = "raise its limit on the size of requests" if status == 413 else "check the address in endpoints.json"
     if status >= 500:
-        remedy = "check that it reaches the node"
+        remedy = "check that it reaches the node" + (", and its rate limit" if status == 503 else "")
     elif status == 429:
         remedy = "try again later, or raise its rate limit"
     return f"another server, such as a proxy, answers with HTTP {status}; {remedy}"

@@ -85,6 +85,20 @@ class LimitsRate(BaseHTTPRequestHandler):
         self.end_headers()
 
 
+class AllowsOneRequest(BaseHTTPRequestHandler):
+    """A rate limit without a burst, as nginx answers it: each refused upload is followed by a pause, after which one request passes."""
+
+    open = False
+
+    def do_PUT(self):
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        status = 201 if AllowsOneRequest.open and self.command == "PUT" else 503
+        AllowsOneRequest.open = self.command == "PUT"
+        self.wfile.write(f'HTTP/1.0 {status} -\r\nAlthing-Region: r0\r\n\r\n{{"size": 1}}'.encode())
+
+    do_HEAD = do_GET = do_PUT
+
+
 class InMaintenance(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
@@ -279,6 +293,11 @@ class ClientTest(unittest.TestCase):
         file = _files.File("weights", "other", os.urandom(1 << 20))
         file.blocks = lambda: self.fail("sent")
         self.assertRaises(althing.NotPermitted, althing.Client(token=TOKENS["viewer"])._api.upload, file)
+
+    def test_a_large_file_passes_a_rate_limit_without_a_burst(self):
+        client = self.client_of(self.proxy(AllowsOneRequest), patience=5)
+        client._api.upload(_files.File("weights", "other", bytes(1 << 20)))
+        self.assertIn("r0", client._api.node)
 
     def test_a_set_may_be_a_key_within_a_parameter(self):
         self.assertEqual(_values.texts({"costs": {frozenset([2, 1]): 3}}), {"costs": "{'[1, 2]': 3}"})
