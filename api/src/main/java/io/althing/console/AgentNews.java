@@ -46,7 +46,8 @@ record AgentNews(JsonNode page) {
     /** Whether the rollout's step has lasted so long without a user of one of the versions. Such a region does not pause the rollout. */
     boolean lacksUsers(RolloutId rollout, long millis) {
         return analyses(rollout).anyMatch(analysis -> analysis.path("stepMillis").asLong() >= millis
-                && Math.min(analysis.path("stepCanary").asLong(), analysis.path("stepStable").asLong()) == 0);
+                && (analysis.path("awaitsFirstUser").asBoolean()
+                        || Math.min(analysis.path("stepCanary").asLong(), analysis.path("stepStable").asLong()) == 0));
     }
 
     Stream<JsonNode> analyses(RolloutId rollout) {

@@ -84,12 +84,13 @@ public record Figures(String region, String verdict, String reason, List<String>
                                 metrics,
                                 chart);
                     }
-                    return part.share() == ALL_USERS && Set.of("continue", "promote").contains(verdict)
-                            ? new Figures(region, "not compared",
-                                    "No user gets the version before now, so only a metric with an slo can show new harm, and the differences are from before; "
-                                            + reason,
-                                    signals, metrics, chart)
-                            : this;
+                    return part.share() == ALL_USERS
+                            && Set.of("continue", "promote", "inconclusive", "no data").contains(verdict)
+                                    ? new Figures(region, "not compared",
+                                            "No user gets the version before now, so only a metric with an slo can show new harm, and the differences are from before; "
+                                                    + reason,
+                                            signals, metrics, chart)
+                                    : this;
                 }).orElse(this);
     }
 

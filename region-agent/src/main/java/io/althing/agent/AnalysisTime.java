@@ -40,6 +40,10 @@ final class AnalysisTime {
     private Duration unseen = Duration.ZERO;
     private boolean canaryCame;
     private boolean stableCame;
+    /** Whether both versions may have had users in this step before a restart. */
+    private boolean mayHaveCome;
+    /** The step's size at the last check. It may be of labels of the step before. */
+    private long units;
     /** Whether the step waits for the first user of a version. */
     private boolean stopped;
     private Duration waited = Duration.ZERO;
@@ -79,8 +83,11 @@ final class AnalysisTime {
         seenAt = Optional.of(now);
     }
 
-    /** @param earlier how long the step was watched before the agent started */
-    void enter(AgentTime now, Duration earlier) {
+    /**
+     * @param interrupted the step, if it goes on after a restart
+     * @param lasted the analysis' time, which stands for the step's where an earlier build kept none
+     */
+    void enter(AgentTime now, Optional<RunningStep> interrupted, Duration lasted) {
         advance(now, false);
         since = now.nanos();
         completeAt = since;
@@ -92,8 +99,11 @@ final class AnalysisTime {
         canaryCame = false;
         stableCame = false;
         stopped = false;
-        waited = Duration.ZERO;
-        watchedEarlier = earlier;
+        mayHaveCome = interrupted.filter(step -> step.waitedMillis().isEmpty()).isPresent();
+        waited = Duration.ofMillis(interrupted.flatMap(RunningStep::waitedMillis).orElse(0L));
+        units = 0;
+        watchedEarlier = interrupted.map(step -> step.watchedMillis().map(Duration::ofMillis).orElse(lasted))
+                .orElse(Duration.ZERO);
         beforeStep = analysis.lasted(now.wall());
         beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
     }
@@ -105,21 +115,29 @@ final class AnalysisTime {
         counting |= windows.canary().requests() > 0;
         lacking = !complete;
         completeAt = complete ? now.nanos() : completeAt;
-        if (Absence.requests(windows.canary(), visits.canary()) > 0) {
-            canaryCame = true;
-            canarySeen = stepLasted();
-        }
-        if (Absence.requests(windows.stable(), visits.stable()) > 0) {
-            stableCame = true;
-            stableSeen = stepLasted();
-        }
+        Visits latest = visits.sinceRestart().orElse(visits);
+        canaryCame |= Absence.requests(windows.canary(), latest.canary()) > 0;
+        stableCame |= Absence.requests(windows.stable(), latest.stable()) > 0;
+        canarySeen = Absence.requests(windows.canary(), visits.canary()) > 0 ? stepLasted() : canarySeen;
+        stableSeen = Absence.requests(windows.stable(), visits.stable()) > 0 ? stepLasted() : stableSeen;
         unseen = stepLasted().minus(canarySeen.compareTo(stableSeen) < 0 ? canarySeen : stableSeen);
     }
 
     /** Stops the time while the step waits for the first user of a version, who would otherwise find it used up. A blocked step uses its time. */
     void judged(AnalysisState state, boolean monitors) {
-        stopped = waitsForUsers && !monitors && Math.min(state.stepCanary(), state.stepStable()) == 0
-                && (state.result().sound() ? !(canaryCame && stableCame) : state.idle());
+        long before = units;
+        units = Math.min(state.stepCanary(), state.stepStable());
+        mayHaveCome &= units > 0;
+        stopped = awaitsFirstUser() && !monitors && units == before && (state.result().sound() || state.idle());
+    }
+
+    boolean awaitsFirstUser() {
+        return waitsForUsers && !mayHaveCome && !(canaryCame && stableCame);
+    }
+
+    /** What a restart must know of a wait for the first user of a version. */
+    Optional<Long> keptWait() {
+        return Optional.of(stepLasted().plus(waited).toMillis()).filter(age -> awaitsFirstUser());
     }
 
     /** For how long the step's time was stopped. */

@@ -133,7 +133,7 @@ final class RolloutAnalysis {
                         ? interrupted
                         : Optional.of(new RunningStep(step, weight, Optional.of(time.keptOfStep().toMillis()),
                                 absence.kept(), lacking().map(hindrances::kept),
-                                lacking().map(why -> waiting.hadPass()).filter(had -> had))),
+                                lacking().map(why -> waiting.hadPass()).filter(had -> had), time.keptWait())),
                 time.keptUntil());
     }
 
@@ -157,10 +157,7 @@ final class RolloutAnalysis {
         current = false;
         boolean goesOn = interruptedIn(newStep, newWeight);
         waiting = new StepWait(goesOn && interrupted.flatMap(RunningStep::lostPass).orElse(false));
-        time.enter(now,
-                goesOn
-                        ? interrupted.flatMap(RunningStep::watchedMillis).map(Duration::ofMillis).orElse(lasted)
-                        : Duration.ZERO);
+        time.enter(now, interrupted.filter(was -> goesOn), lasted);
         interrupted = Optional.empty();
         hindrances.newStep(newStep, last.filter(check -> goesOn), analysis.arrivedAtCanary(), counting);
         step = newStep;
@@ -321,13 +318,16 @@ final class RolloutAnalysis {
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 back.filter(harm -> !harm.critical()).isPresent(),
-                MetricWords.figures(MetricWords.past(weight, metrics()).or(hindrances::lostFigures), metrics(),
+                MetricWords.figures(
+                        Stream.concat(MetricWords.past(weight, metrics()).stream(), hindrances.lostFigures().stream())
+                                .reduce((one, other) -> one + "; " + other),
+                        metrics(),
                         mirrored),
                 step < 0 || explored().isPresent() ? bandit.chosen() : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
-                waiting.state(troubles.keySet(), Signals.doubted(differences()), doubt.isPresent(), time.waited()));
+                waiting.state(troubles.keySet(), Signals.doubted(differences()), doubt.isPresent(), time));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

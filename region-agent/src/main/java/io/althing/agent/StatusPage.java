@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  *  "journal": {"id", "entries", "waiting", "oldestWaitingMillis", "unwritten"},
  *  "serving": [{"model", "index", "stable"?, "canary"?: {"rollout", "version", "weightBasisPoints", "mirrored"?}, "requestsPerSecond"}],
  *  "analyses": [{"model", "rollout", "step", "weightBasisPoints", "check", "verdict", "reason", "wentBack",
- *                "stepCanary", "stepStable", "stepMillis", "counted": {"users", "labels"},
+ *                "stepCanary", "stepStable", "stepMillis", "awaitsFirstUser", "counted": {"users", "labels"},
  *                "path": [{"check", "logRollback", "bound", "logPromote"}],
  *                "metrics": [{"name", "kind", "mode", "bad", "canary": {"n", "bad"}, "stable": {"n", "bad"},
  *                             "difference"?: {"estimate", "low", "high"}}],
@@ -90,7 +90,8 @@ public final class StatusPage {
                 .put("verdict", word(state.result()))
                 .put("reason", state.words()).put("figures", state.figures()).put("wentBack", analysis.wentBack())
                 .put("stepCanary", state.stepCanary()).put("stepStable", state.stepStable())
-                .put("stepMillis", state.stepAge().toMillis());
+                .put("stepMillis", state.stepAge().toMillis())
+                .put("awaitsFirstUser", state.waiting().awaitsFirstUser());
         node.putObject("counted").put("users", analysis.counted().users()).put("labels", analysis.counted().labels());
         ArrayNode path = node.putArray("path");
         thinned(analysis.path(), points).forEach(point -> path.addObject().put("check", point.check())

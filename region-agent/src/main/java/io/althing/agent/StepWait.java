@@ -57,9 +57,9 @@ final class StepWait {
     }
 
     /** @param doubtful whether one of the doubted metrics would hold the step up */
-    AnalysisState.Waiting state(Set<Trouble> troubles, Set<String> doubted, boolean doubtful, Duration forUsers) {
+    AnalysisState.Waiting state(Set<Trouble> troubles, Set<String> doubted, boolean doubtful, AnalysisTime time) {
         return new AnalysisState.Waiting(passedUntil, !troubles.isEmpty(), doubtful,
                 waits && (!covered.containsAll(troubles) || (asked && !doubtedBefore.containsAll(doubted))),
-                stoodByUntil, forUsers);
+                stoodByUntil, time.waited(), time.awaitsFirstUser());
     }
 }

@@ -41,18 +41,26 @@ class FirstUsersTest extends UsersStory {
         world.until("the version has all users", () -> world.serves(AP, V2));
     }
 
-    @Test
-    void a_later_step_has_its_whole_time_after_a_wait() {
-        policy(steps("{setWeight: 10}, {pause: {duration: 16s}}, {setWeight: 25}, {pause: {duration: 3s}}"),
-                BRISK + ", onInconclusive: rollback", "{name: error_rate, kind: rate, bad: increase}");
+    @ParameterizedTest
+    @CsvSource({"'error_rate, bad: increase', false", "'error_rate, bad: increase', true",
+            "'accuracy, bad: decrease, labelWindow: 2s, promoteWithin: {absolute: 0.001}', false",
+            "'accuracy, bad: decrease, labelWindow: 2s, promoteWithin: {absolute: 0.001}', true"})
+    void a_later_step_has_its_time_after_a_wait(String metric, boolean restart) {
+        policy(steps("{setWeight: 10}, {pause: {duration: 8s}}, {setWeight: 25}, {pause: {duration: 3s}}"),
+                BRISK + ", onInconclusive: rollback", "{kind: rate, name: " + metric + "}");
         users.perTick = 50;
         world.rollout(V2, AP);
         world.until("the second step", () -> world.weight(AP) == 2_500);
         users.perTick = 0;
+        world.passes(2_000);
+        if (restart) {
+            world.station(AP).restart();
+        }
         world.passes(60_000);
+        assertThat(world.station(AP).status().analyses().getFirst().state().waiting().awaitsFirstUser()).isTrue();
 
         users.perTick = 1;
-        world.passes(10_000);
+        world.passes(4_000);
 
         assertThat(world.weight(AP)).isEqualTo(2_500);
     }
@@ -69,8 +77,10 @@ class FirstUsersTest extends UsersStory {
     }
 
     @Test
-    void the_status_tells_how_long_the_step_has_waited_and_gives_no_verdict() {
-        waitsForUsers("pause", 60);
+    void the_status_tells_the_whole_wait_after_a_restart_and_gives_no_verdict() {
+        waitsForUsers("pause", 50);
+        world.station(AP).restart();
+        world.passes(10_000);
 
         assertThat(world.station(AP).status().analyses()).singleElement().satisfies(analysis -> {
             assertThat(analysis.state().stepAge().toSeconds()).isBetween(55L, 60L);
