@@ -79,29 +79,32 @@ class Api:
 
     def upload(self, file: File, *, only: str | None = None) -> None:
         """With `only`, a value of `node`, no other region is asked."""
-        asked: set[str] = set()
+        answered: set[str] = set()
 
         def send(api: str, _: bool) -> Answer:
             url = f"{api}/v1/artifacts/{file.digest}"
-            # only once, since the questions would use up a rate limit before each try
-            if file.size >= LARGE_BYTES and api not in asked:
-                asked.add(api)
-                if instead := self._instead_of_upload(url, file.size):
-                    return instead
+            if file.size >= LARGE_BYTES and (instead := self._instead_of_upload(url, file.size, answered)):
+                return instead
             headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
             return exchange("PUT", url, headers, file.blocks(), _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
 
         self._in_turn(send, None, only=only)
 
-    def _instead_of_upload(self, url: str, size: int) -> Answer | None:
-        """An answer that the node has the file, or would refuse it. The upload's own answer is read only after all was sent."""
+    def _instead_of_upload(self, url: str, size: int, answered: set[str]) -> Answer | None:
+        """An answer that the node has the file, would refuse it or is busy. The upload's own answer is read only after all was sent.
+
+        No question is asked again once it is answered: it would use up a rate limit before each try.
+        """
         with suppress(Unanswered):
-            there = self._ask("HEAD", url, {}, None, _DEADLINE_SECONDS)
-            if there.status == 429 or (there.status == 200 and there.named and there.json["size"] == str(size)):
-                return there
-            state = self._ask("GET", url + "/upload", {}, None, _DEADLINE_SECONDS)
-            if state.status == 429 or (state.status in (401, 403) and str(state.json.get("type")).startswith(_PROBLEMS)):
-                return state
+            for method, question in (("HEAD", url), ("GET", url + "/upload")):
+                if question in answered:
+                    continue
+                answer = self._ask(method, question, {}, None, _DEADLINE_SECONDS)
+                has = method == "HEAD" and answer.status == 200 and answer.named and answer.json["size"] == str(size)
+                refuses = answer.status in (401, 403) and str(answer.json.get("type")).startswith(_PROBLEMS)
+                if has or refuses or answer.status == 429 or (answer.status == 503 and not answer.named):
+                    return answer
+                answered.add(question)
         return None
 
     def _bearer(self) -> dict[str, str]:

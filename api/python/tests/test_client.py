@@ -86,15 +86,17 @@ class LimitsRate(BaseHTTPRequestHandler):
 
 
 class AllowsOneRequest(BaseHTTPRequestHandler):
-    """A rate limit without a burst, as nginx answers it: each refused upload is followed by a pause, after which one request passes."""
+    """A rate limit without a burst, as nginx answers it: one request passes after each refusal, which a pause follows."""
 
     open = False
+    passed = []
 
     def do_PUT(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        status = 201 if AllowsOneRequest.open and self.command == "PUT" else 503
-        AllowsOneRequest.open = self.command == "PUT"
-        self.wfile.write(f'HTTP/1.0 {status} -\r\nAlthing-Region: r0\r\n\r\n{{"size": 1}}'.encode())
+        passes, AllowsOneRequest.open = AllowsOneRequest.open, not AllowsOneRequest.open
+        self.passed.extend([self.command] if passes else [])
+        head = f"{201 if self.command == 'PUT' else 404} -\r\nAlthing-Region: r0" if passes else "503 -"
+        self.wfile.write(f'HTTP/1.0 {head}\r\n\r\n{{"size": 1}}'.encode())
 
     do_HEAD = do_GET = do_PUT
 
@@ -297,7 +299,7 @@ class ClientTest(unittest.TestCase):
     def test_a_large_file_passes_a_rate_limit_without_a_burst(self):
         client = self.client_of(self.proxy(AllowsOneRequest), patience=5)
         client._api.upload(_files.File("weights", "other", bytes(1 << 20)))
-        self.assertIn("r0", client._api.node)
+        self.assertEqual(["HEAD", "GET", "PUT"], AllowsOneRequest.passed)
 
     def test_a_set_may_be_a_key_within_a_parameter(self):
         self.assertEqual(_values.texts({"costs": {frozenset([2, 1]): 3}}), {"costs": "{'[1, 2]': 3}"})

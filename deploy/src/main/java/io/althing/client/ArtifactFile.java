@@ -68,7 +68,8 @@ public record ArtifactFile(Path file, String digest, long size) {
      */
     public String store(ApiClient client, Consumer<String> progress) {
         String path = "/v1/artifacts/" + digest;
-        ApiResponse there = client.send(ApiRequest.head(path));
+        ApiRequest head = ApiRequest.head(path);
+        ApiResponse there = isLarge() ? new RateLimit().answer(() -> client.send(head)) : client.send(head);
         if (there.ok() && there.headers().firstValueAsLong("Content-Length").orElse(size) == size) {
             return there.region();
         }
@@ -78,7 +79,7 @@ public record ArtifactFile(Path file, String digest, long size) {
     /** As {@link #store}, even if it is there already, since what is there may be damaged: the node that takes it looks. */
     public String send(ApiClient client, Consumer<String> progress) {
         if (isLarge()) {
-            ApiResponse state = client.send(ResumingUpload.state(this));
+            ApiResponse state = new RateLimit().answer(() -> client.send(ResumingUpload.state(this)));
             long most = state.ok() ? state.json().path("maxBytes").asLong() : LARGEST;
             if (size > most && (state.ok() || state.status() == NO_SUCH_PATH)) {
                 throw new UserError(ExitCode.REFUSED,

@@ -1,6 +1,5 @@
 package io.althing.client;
 
-import java.io.IOException;
 import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.util.Comparator;
@@ -9,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Lets a reader of many files wait for a rate limit. Once waiting has not helped it waits no more: a proxy without its node may answer 503, too.
+ * Lets a transfer of files wait for a rate limit. Once waiting has not helped it waits no more: a proxy without its node may answer 503, too.
  * Thread-safe.
  */
 public final class RateLimit {
@@ -36,8 +35,8 @@ public final class RateLimit {
 
     /** A request that may be repeated. */
     @FunctionalInterface
-    public interface Read {
-        ApiResponse send() throws IOException;
+    public interface Request<E extends Exception> {
+        ApiResponse send() throws E;
     }
 
     /** How long to wait after an answer; empty if it is not that of a rate limit. */
@@ -50,9 +49,9 @@ public final class RateLimit {
     }
 
     /** The first answer that is not the limit's, or else the last. */
-    public ApiResponse answer(Read read) throws IOException {
+    public <E extends Exception> ApiResponse answer(Request<E> request) throws E {
         for (int repeats = 0;; repeats++) {
-            ApiResponse answer = read.send();
+            ApiResponse answer = request.send();
             if (!waits(repeats, answer.status(), answer.headers())) {
                 return answer;
             }

@@ -13,6 +13,7 @@ final class ResumingUpload {
     private final ApiClient region;
     private final Consumer<String> progress;
     private final Headway headway = new Headway();
+    private final RateLimit limit = new RateLimit();
     private boolean wasMissing;
     private long offset;
 
@@ -50,7 +51,7 @@ final class ResumingUpload {
     }
 
     private ApiResponse once() {
-        ApiResponse state = region.send(state(file));
+        ApiResponse state = limit.answer(() -> region.send(state(file)));
         if (!state.ok() || (wasMissing && state.json().path("stored").asBoolean())) {
             return state;
         }
@@ -61,6 +62,11 @@ final class ResumingUpload {
             progress.accept(
                     "resuming " + file.file().getFileName() + " at " + (offset >> 20) + " MiB in " + state.region());
         }
+        // the question may have used a rate limit up, and would do so before each further try
+        return limit.answer(this::sendRest);
+    }
+
+    private ApiResponse sendRest() {
         try (FileChannel bytes = FileChannel.open(file.file())) {
             var body = new ApiRequest.Body(ApiRequest.BYTES,
                     () -> FileBody.rest(bytes, offset, file.size(), file.tenths("sent", offset, progress)));

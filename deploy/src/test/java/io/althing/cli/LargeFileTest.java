@@ -52,6 +52,26 @@ class LargeFileTest {
         }
     }
 
+    @Test
+    void an_upload_waits_out_a_rate_limit_and_sends_only_the_rest(@TempDir Path dir) throws Exception {
+        Path model = Files.write(dir.resolve("model.onnx"), new byte[16 << 20]);
+        String path = "/v1/artifacts/" + ArtifactFile.of(model).digest();
+        String state = "GET " + path + "/upload";
+        String rest = "PUT " + path + "?offset=16777000";
+        try (var region = new FakeRegion("us-east")) {
+            region.answer(state, 200, "{\"offset\": 16777000, \"maxBytes\": 99999999}").answer(rest, 201, "{}")
+                    .answerOnce(state, 429, FakeRegion.UNTYPED).answerOnce(rest, 503, FakeRegion.UNTYPED);
+            FakeRegion.endpoints(region).write(dir.resolve("endpoints.json"));
+            var told = new StringWriter();
+
+            int exit = Cli.ask(dir.resolve("endpoints.json"), told, "artifact", "put", model.toString());
+
+            assertThat(exit).as("%s", told).isZero();
+            assertThat(region.asked).extracting(FakeRegion.Asked::line).containsSubsequence(state, state)
+                    .endsWith(rest, rest).doesNotContain("PUT " + path);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"version register m v1 --untried, GET /v1/models/m, 404, false",
             "version register m v1 --untried, GET /v1/models/m, 401, false",
