@@ -81,6 +81,14 @@ class RolloutAbortTest {
     }
 
     @Test
+    void a_version_without_users_is_not_said_to_serve() {
+        assertThat(said("abort", """
+                {"region": "ap-south", "stable": "v1", "confirmed": true,
+                  "canary": {"version": "v3", "weightBasisPoints": 10000}}"""))
+                .contains("serving v3 (v1 stays loaded)");
+    }
+
+    @Test
     void an_abort_that_returns_to_a_quarantined_version_says_so() {
         String target = "{\"region\": \"us-east\", \"stable\": \"v1\", \"confirmed\": true}";
         assertThat(said("abort", target)).doesNotContain("quarantined");
