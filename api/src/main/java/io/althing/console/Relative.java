@@ -6,6 +6,7 @@ import io.althing.registry.Index;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
@@ -31,7 +32,9 @@ public record Relative(String kind, String words, Optional<String> address) {
                 lineage.base().stream().map(base -> version("base", version, new VersionRef(version.model(), base))),
                 lineage.allComponents().stream().sorted().map(part -> version("components", version, part.ref())),
                 lineage.allFeatures().stream().sorted().map(set -> shared("feature sets", "features", set.value())),
-                lineage.allDatasets().stream().map(data -> shared("datasets", "dataset", data.value())),
+                Stream.concat(lineage.dataset().stream().map(Sha256::value),
+                        lineage.allDatasets().stream().map(Sha256::value).sorted())
+                        .distinct().map(data -> shared("datasets", "dataset", data)),
                 lineage.code().stream().map(code -> shared("code", "code", code)),
                 lineage.run().stream().map(run -> shared("run", "run", run)),
                 lineage.trainer().stream().map(trainer -> new Relative("trainer", trainer, Optional.empty())))

@@ -307,8 +307,8 @@ public final class Call {
     public <T> Future<Read<T>> readBack(Receipt receipt, Function<RegistryState, T> query) {
         Future<Read<T>> asked = here(api.store().read(new Consistency.AtLeast(receipt.index(), left()), query));
         return asked.recover(failure -> Future.failedFuture(Failures.cause(failure) instanceof StoreFailure
-                ? Problem.of("outcome-unknown", 504, "the change took effect at index " + receipt.index()
-                        + ", but this node could not read it back in time: ask again with the same Idempotency-Key")
+                ? Problem.of("outcome-unknown", 504,
+                        "the change took effect, but this node could not read it back in time: ask again with the same Idempotency-Key")
                         .with("idempotencyKey", requestId()).asException()
                 : failure));
     }

@@ -53,8 +53,10 @@ record Row<T>(String noun, Function<RegistryState, Optional<T>> find, BiFunction
     Future<Answer> after(Call call, Receipt receipt, int status) {
         return call.readBack(receipt, find).map(read -> {
             if (read.value().isEmpty()) {
-                throw Problem.of("outcome-unknown", 504, "the change took effect at index " + receipt.index()
-                        + "; since then somebody has removed the " + noun).with("rule", "removed-since").asException();
+                throw Problem
+                        .of("outcome-unknown", 504,
+                                "the change took effect; since then somebody has removed the " + noun)
+                        .with("rule", "removed-since").asException();
             }
             return written(call, receipt, status, read.value().get());
         });
