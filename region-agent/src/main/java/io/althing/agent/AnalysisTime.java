@@ -27,7 +27,11 @@ final class AnalysisTime {
     private Optional<Duration> beforeStart = Optional.empty();
     private Duration beforeStep = Duration.ZERO;
     private Duration watchedEarlier = Duration.ZERO;
+    private boolean monitoring;
     private long since;
+    private long checkedAt;
+    /** Whether the canary has answered a user in this step, since the agent started. */
+    private boolean answered;
     /** The last check of the step that had all numbers; its beginning if there was none. A standstill moves it, to count only once. */
     private long completeAt;
     private boolean lacking;
@@ -87,9 +91,12 @@ final class AnalysisTime {
      * @param interrupted the step, if it goes on after a restart
      * @param lasted the analysis' time, which stands for the step's where an earlier build kept none
      */
-    void enter(AgentTime now, Optional<RunningStep> interrupted, Duration lasted) {
+    void enter(AgentTime now, Optional<RunningStep> interrupted, Duration lasted, boolean monitors) {
         advance(now, false);
+        monitoring = monitors;
         since = now.nanos();
+        checkedAt = since;
+        answered = false;
         completeAt = since;
         counting = false;
         missed = Duration.ZERO;
@@ -111,11 +118,17 @@ final class AnalysisTime {
     /** A check is taken. The time that lacks its numbers is not watched until they come, and they come only if counting had begun. */
     void checked(AgentTime now, boolean complete, ArmWindows windows, Visits visits) {
         advance(now, false);
+        Visits latest = visits.sinceRestart().orElse(visits);
+        if (!answered
+                && (windows.canary().requests() > 0 || latest.canary().arrivals() > latest.canary().unanswered())) {
+            answered = true;
+            beginPause();
+        }
+        checkedAt = now.nanos();
         missed = complete && !counting ? unwatched() : missed;
         counting |= windows.canary().requests() > 0;
         lacking = !complete;
         completeAt = complete ? now.nanos() : completeAt;
-        Visits latest = visits.sinceRestart().orElse(visits);
         canaryCame |= Absence.requests(windows.canary(), latest.canary()) > 0;
         stableCame |= Absence.requests(windows.stable(), latest.stable()) > 0;
         canarySeen = Absence.requests(windows.canary(), visits.canary()) > 0 ? stepLasted() : canarySeen;
@@ -123,16 +136,25 @@ final class AnalysisTime {
         unseen = stepLasted().minus(canarySeen.compareTo(stableSeen) < 0 ? canarySeen : stableSeen);
     }
 
+    /** A pause gives labels their time, so it counts from the check before the canary's first user. */
+    private void beginPause() {
+        if (awaited.isPositive() && !monitoring && !mayHaveCome) {
+            watchedEarlier = Duration.ZERO;
+            missed = Duration.ofNanos(Math.max(missed.toNanos(), checkedAt - since));
+            completeAt = Math.max(completeAt, checkedAt);
+        }
+    }
+
     /** Stops the time while the step waits for the first user of a version, who would otherwise find it used up. A blocked step uses its time. */
-    void judged(AnalysisState state, boolean monitors) {
+    void judged(AnalysisState state) {
         long before = units;
         units = Math.min(state.stepCanary(), state.stepStable());
         mayHaveCome &= units > 0;
-        stopped = awaitsFirstUser() && !monitors && units == before && (state.result().sound() || state.idle());
+        stopped = awaitsFirstUser() && units == before && (state.result().sound() || state.idle());
     }
 
     boolean awaitsFirstUser() {
-        return waitsForUsers && !mayHaveCome && !(canaryCame && stableCame);
+        return waitsForUsers && !monitoring && !mayHaveCome && !(canaryCame && stableCame);
     }
 
     /** What a restart must know of a wait for the first user of a version. */

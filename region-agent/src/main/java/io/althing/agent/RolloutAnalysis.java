@@ -157,7 +157,7 @@ final class RolloutAnalysis {
         current = false;
         boolean goesOn = interruptedIn(newStep, newWeight);
         waiting = new StepWait(goesOn && interrupted.flatMap(RunningStep::lostPass).orElse(false));
-        time.enter(now, interrupted.filter(was -> goesOn), lasted);
+        time.enter(now, interrupted.filter(was -> goesOn), lasted, PolicyTraits.monitors(subject.policy(), newStep));
         interrupted = Optional.empty();
         hindrances.newStep(newStep, last.filter(check -> goesOn), analysis.arrivedAtCanary(), counting);
         step = newStep;
@@ -284,7 +284,7 @@ final class RolloutAnalysis {
         history.add(check);
         note(check);
         current = true;
-        time.judged(state(), PolicyTraits.monitors(subject.policy(), step));
+        time.judged(state());
         nextCheck = due(now) ? now.nanos() + interval().toNanos() : nextCheck;
         explored().ifPresent(explore -> bandit.chooseIfDue(explore, now));
         if (settleAt.filter(at -> now.nanos() >= at).isPresent()) {

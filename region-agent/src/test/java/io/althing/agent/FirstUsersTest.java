@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V2;
+import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
@@ -63,6 +64,28 @@ class FirstUsersTest extends UsersStory {
         world.passes(4_000);
 
         assertThat(world.weight(AP)).isEqualTo(2_500);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, false", "0, 0, true", "20, 1, false", "20, 1, true"})
+    void a_pause_without_answered_users_leaves_their_labels_time(int perTick, int turnedAway, boolean restart) {
+        policy(QUARTER, "interval: 1s, minSampleSize: 100, maxDuration: 60s",
+                "{name: error_rate, kind: rate, bad: increase}, {name: accuracy, kind: rate, bad: decrease, labelWindow: 7s}");
+        users.perTick = perTick;
+        users.fallback = true;
+        users.turnedAway = turnedAway;
+        RolloutId id = world.rollout(V3, AP);
+        world.passes(25_000);
+        if (restart) {
+            world.station(AP).restart();
+            world.passes(2_000);
+        }
+
+        users.perTick = 50;
+        users.turnedAway = 0;
+        world.until("the rollout's result", () -> world.state(id) != Rollout.State.RUNNING);
+
+        assertThat(world.part(id, AP).why()).contains("accuracy is worse than allowed");
     }
 
     @Test
