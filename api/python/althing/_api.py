@@ -22,6 +22,7 @@ _PROBLEMS = "https://althing.io/problems/"
 _BUSY = (408, 429, 503, 507)
 _PAUSE_SECONDS = 0.5
 _LONGEST_PAUSE_SECONDS = 60
+_LIMIT_SECONDS = 1
 _DEADLINE_SECONDS = 10
 # A partitioned region says so only at the deadline.
 _FIRST_READ_SECONDS = 2
@@ -80,11 +81,17 @@ class Api:
     def upload(self, file: File, *, only: str | None = None) -> None:
         """With `only`, a value of `node`, no other region is asked."""
         answered: set[str] = set()
+        limited: set[str] = set()
 
         def send(api: str, _: bool) -> Answer:
             url = f"{api}/v1/artifacts/{file.digest}"
             if file.size >= LARGE_BYTES and (instead := self._instead_of_upload(url, file.size, answered)):
+                limited.add(api)
                 return instead
+            if api in limited:
+                # the last question has used the limit up again
+                limited.remove(api)
+                time.sleep(_LIMIT_SECONDS)
             headers = {"Content-Type": "application/octet-stream", "Content-Length": str(file.size), **self._bearer()}
             return exchange("PUT", url, headers, file.blocks(), _UPLOAD_SILENCE_SECONDS, self._cluster.authorities)
 

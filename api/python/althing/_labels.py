@@ -43,9 +43,12 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
     if answer.status == 202 and (answer.json or not items) and all(type(count) is int for count in answer.json.values()):
         return answer.json
     said = answer.json.get("error")
-    why = f"{url} answers HTTP {answer.status}: {said or 'is this the operations port of an agent?'}"
+    guess = "send fewer labels at a time" if answer.status == 413 else "is this the operations port of an agent?"
+    why = f"{url} answers HTTP {answer.status}: {said or guess}"
     if answer.status == 503 and str(said).startswith(_NO_ROOM):
         raise Unavailable(f"{why}; no label was taken, try again")
+    if answer.status in (408, 429):
+        raise Unavailable(f"{url} answers HTTP {answer.status}, as a proxy at its limit does; no label was taken, try again")
     if answer.status >= 500 or answer.status == 202:
         raise _unknown(url, f"HTTP {answer.status}")
     if answer.status in (401, 403):

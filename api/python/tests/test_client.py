@@ -224,6 +224,10 @@ class ClientTest(unittest.TestCase):
     def test_labels_may_have_passed_a_proxy_that_gives_up(self):
         self.assertRaises(althing.OutcomeUnknown, self.client.send_labels, self.model, {"r1": 1}, to=self.proxy(GivesUp), token="t")
 
+    def test_labels_that_meet_a_rate_limit_can_be_sent_again(self):
+        self.addCleanup(setattr, LimitsRate, "asked", 0)
+        self.assertRaises(althing.Unavailable, self.client.send_labels, self.model, {"r1": 1}, to=self.proxy(LimitsRate), token="t")
+
     def test_a_notice_has_changed_nothing_but_a_cut_answer_may_have(self):
         self.assertRaises(althing.Unavailable, self.client_of(self.proxy(SendsNotice)).create_model, self.model)
         self.assertRaises(althing.OutcomeUnknown, self.client_of(self.proxy(CutsAnswers)).create_model, self.model)

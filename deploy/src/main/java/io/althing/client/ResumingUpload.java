@@ -3,6 +3,7 @@ package io.althing.client;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Sends a large file to one region, and continues behind the bytes that its node has whenever the connection breaks. */
@@ -14,6 +15,7 @@ final class ResumingUpload {
     private final Consumer<String> progress;
     private final Headway headway = new Headway();
     private final RateLimit limit = new RateLimit();
+    private Optional<ApiResponse> refused = Optional.empty();
     private boolean wasMissing;
     private long offset;
 
@@ -63,7 +65,10 @@ final class ResumingUpload {
                     "resuming " + file.file().getFileName() + " at " + (offset >> 20) + " MiB in " + state.region());
         }
         // the question may have used a rate limit up, and would do so before each further try
-        return limit.answer(this::sendRest);
+        refused.ifPresent(last -> limit.waits(0, last.status(), last.headers()));
+        ApiResponse answer = sendRest();
+        refused = Optional.of(answer);
+        return answer;
     }
 
     private ApiResponse sendRest() {

@@ -57,10 +57,13 @@ class LargeFileTest {
         Path model = Files.write(dir.resolve("model.onnx"), new byte[16 << 20]);
         String path = "/v1/artifacts/" + ArtifactFile.of(model).digest();
         String state = "GET " + path + "/upload";
-        String rest = "PUT " + path + "?offset=16777000";
+        String broken = "PUT " + path + "?offset=16777000";
+        String rest = "PUT " + path + "?offset=16777100";
         try (var region = new FakeRegion("us-east")) {
             region.answer(state, 200, "{\"offset\": 16777000, \"maxBytes\": 99999999}").answer(rest, 201, "{}")
-                    .answerOnce(state, 429, FakeRegion.UNTYPED).answerOnce(rest, 503, FakeRegion.UNTYPED);
+                    .answerOnce(state, 429, FakeRegion.UNTYPED).answer(broken, 503, FakeRegion.UNTYPED);
+            region.beforeAnswer = () -> region.asked.stream().filter(asked -> asked.line().equals(broken))
+                    .forEach(asked -> region.answer(state, 200, "{\"offset\": 16777100}"));
             FakeRegion.endpoints(region).write(dir.resolve("endpoints.json"));
             var told = new StringWriter();
 
@@ -68,7 +71,7 @@ class LargeFileTest {
 
             assertThat(exit).as("%s", told).isZero();
             assertThat(region.asked).extracting(FakeRegion.Asked::line).containsSubsequence(state, state)
-                    .endsWith(rest, rest).doesNotContain("PUT " + path);
+                    .endsWith(broken, state, rest).containsOnlyOnce(broken).doesNotContain("PUT " + path);
         }
     }
 
