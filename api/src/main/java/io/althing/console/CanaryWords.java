@@ -10,6 +10,8 @@ import java.util.Optional;
 
 /** A canary's share as pages give it. A bandit's target is its ceiling and its report is its first share, so only its range is known. */
 final class CanaryWords {
+    private static final int ALL_USERS = 10_000;
+
     private CanaryWords() {}
 
     /** The share that the target gives its canary; empty without one. */
@@ -19,6 +21,11 @@ final class CanaryWords {
 
     /** The target's versions, with the canary's share. */
     static String target(RegistryState state, ServingTarget target) {
+        Optional<CanaryShare> forAll = target.canary()
+                .filter(canary -> canary.live() == ALL_USERS && range(state, target).isEmpty());
+        if (forAll.isPresent() && target.stable().isPresent()) {
+            return forAll.get().version() + " (" + target.stable().get() + " stays loaded)";
+        }
         return target.alone().words()
                 + target.canary().map(canary -> " and " + canary.version() + " at " + share(state, target)).orElse("");
     }

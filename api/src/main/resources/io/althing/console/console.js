@@ -454,6 +454,10 @@ async function send() {
   if (outcome && (before || request.unsettled === request.key)) {
     outcome.asked = outcome.asked.then(async doubts => doubts + await servedAfterRepeat(said.model ?? post.split('/')[3]));
   }
+  if (done && !outcome && (sent !== request || !dialog.open)) {
+    const late = `"${button.textContent}" was sent before you closed its dialog, and has taken effect.`;
+    if (dialog.open) fault.append(` ${late}`); else alert(late);
+  }
   // the dialog may belong to another button by now
   if (sent !== request) {
     if (!done) alert(`Your earlier "${button.textContent}": ${failure(answer, said, request.unsettled)}`);
@@ -720,5 +724,8 @@ document.addEventListener('keydown', event => {
   const enter = event.key === 'Enter' || (event.key === ' ' && event.target.matches('button'));
   if (enter && (event.repeat || event.timeStamp - enteredAt < DOUBLE_PRESS) && event.target.matches(':is(dialog, form.form) :not(textarea)')) event.preventDefault();
   if (!event.repeat) enteredAt = enter ? event.timeStamp : -Infinity;
+});
+dialog.querySelector('#ask-words').addEventListener('input', ({target: {value, maxLength}}) => {
+  if (value.length >= maxLength) dialog.querySelector('#ask-fault').textContent = `A reason ends after ${maxLength} characters; the rest is left out`;
 });
 dialog.querySelector('form').addEventListener('submit', event => { event.preventDefault(); send(); });

@@ -114,6 +114,28 @@ class RollOutDialogTest {
     }
 
     @Test
+    void whoever_cancels_after_the_request_has_left_is_told() throws Exception {
+        browser.value(
+                """
+                        const next = fetch;
+                        window.alert = text => sessionStorage.told = text;
+                        window.fetch = (to, how) => to === '/v1/rollouts' ? (ask.close(), Promise.resolve(Response.json({id: 'new'}))) : next(to, how);
+                        0""");
+        browser.value(CONFIRM);
+        browser.await("location.pathname.startsWith('/console/rollouts/') && document.readyState === 'complete'");
+
+        assertThat(browser.value("sessionStorage.told").asText()).contains("Roll out", "has taken effect");
+    }
+
+    @Test
+    void a_reason_that_fills_its_field_gets_a_warning() throws Exception {
+        browser.value(
+                "document.querySelector('#ask-words').focus(); document.execCommand('insertText', false, 'x'.repeat(1001))");
+
+        assertThat(browser.value("ask.innerText").asText()).contains("ends after 1000 characters");
+    }
+
+    @Test
     void the_second_click_of_a_double_click_confirms_nothing() throws Exception {
         lookUpGets("Promise.resolve(Response.json({quarantine: 'crashes'}))");
         browser.value(CONFIRM);
