@@ -4,6 +4,7 @@ import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.registry.RegionPolicy;
+import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
 import java.time.Duration;
@@ -30,7 +31,7 @@ final class AnalysisTime {
     private boolean monitoring;
     private long since;
     private long checkedAt;
-    /** Whether the canary has answered a user in this step, since the agent started. */
+    /** Whether the canary has answered a user in this step. */
     private boolean answered;
     /** The last check of the step that had all numbers; its beginning if there was none. A standstill moves it, to count only once. */
     private long completeAt;
@@ -96,7 +97,7 @@ final class AnalysisTime {
         monitoring = monitors;
         since = now.nanos();
         checkedAt = since;
-        answered = false;
+        answered = interrupted.filter(step -> step.unanswered().isEmpty()).isPresent();
         completeAt = since;
         counting = false;
         missed = Duration.ZERO;
@@ -119,8 +120,7 @@ final class AnalysisTime {
     void checked(AgentTime now, boolean complete, ArmWindows windows, Visits visits) {
         advance(now, false);
         Visits latest = visits.sinceRestart().orElse(visits);
-        if (!answered
-                && (windows.canary().requests() > 0 || latest.canary().arrivals() > latest.canary().unanswered())) {
+        if (!answered && answers(windows.canary(), latest.canary())) {
             answered = true;
             beginPause();
         }
@@ -136,9 +136,19 @@ final class AnalysisTime {
         unseen = stepLasted().minus(canarySeen.compareTo(stableSeen) < 0 ? canarySeen : stableSeen);
     }
 
+    /** A failure brings no label. */
+    private static boolean answers(ArmWindow window, Visits.Count visits) {
+        return window.requests() > window.errors() || visits.arrivals() > visits.unanswered() + visits.failed();
+    }
+
+    /** What a restart must know of a pause that has not begun. */
+    Optional<Boolean> keptUnanswered() {
+        return answered ? Optional.empty() : Optional.of(true);
+    }
+
     /** A pause gives labels their time, so it counts from the check before the canary's first user. */
     private void beginPause() {
-        if (awaited.isPositive() && !monitoring && !mayHaveCome) {
+        if (awaited.isPositive() && !monitoring) {
             watchedEarlier = Duration.ZERO;
             missed = Duration.ofNanos(Math.max(missed.toNanos(), checkedAt - since));
             completeAt = Math.max(completeAt, checkedAt);

@@ -111,13 +111,12 @@ final class RolloutAnalysis {
         if (!memory.rollout().equals(subject.rollout())) {
             throw new IllegalArgumentException("the memory is of rollout " + memory.rollout());
         }
-        var analysis = new RolloutAnalysis(subject,
-                CanaryAnalysis.restore(subject.settings(), memory.analysis().bytes()),
-                memory.checks(), memory.earlierChecks(), memory.labels());
+        var restored = CanaryAnalysis.restore(subject.settings(), memory.analysis().bytes());
+        var analysis = new RolloutAnalysis(subject, restored, memory.checks(), memory.earlierChecks(), memory.labels());
         if (!memory.checks().isEmpty()) {
-            Feed.size(analysis.analysis, subject.policy());
+            Feed.size(restored, subject.policy());
             analysis.judgeAsIn(memory.checks().getLast().step());
-            analysis.note(analysis.analysis.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
+            analysis.note(restored.again(memory.checks().getLast(), memory.at().orElse(Instant.EPOCH)));
         }
         analysis.time.resume(memory.at());
         analysis.hindrances.resumed(memory.running());
@@ -133,7 +132,8 @@ final class RolloutAnalysis {
                         ? interrupted
                         : Optional.of(new RunningStep(step, weight, Optional.of(time.keptOfStep().toMillis()),
                                 absence.kept(), lacking().map(hindrances::kept),
-                                lacking().map(why -> waiting.hadPass()).filter(had -> had), time.keptWait())),
+                                lacking().map(why -> waiting.hadPass()).filter(had -> had), time.keptWait(),
+                                time.keptUnanswered())),
                 time.keptUntil());
     }
 

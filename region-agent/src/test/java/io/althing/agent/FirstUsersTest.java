@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.rules.StepGates;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,25 +69,42 @@ class FirstUsersTest extends UsersStory {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, false", "0, 0, true", "20, 1, false", "20, 1, true"})
-    void a_pause_without_answered_users_leaves_their_labels_time(int perTick, int turnedAway, boolean restart) {
-        policy(QUARTER, "interval: 1s, minSampleSize: 100, maxDuration: 60s",
-                "{name: error_rate, kind: rate, bad: increase}, {name: accuracy, kind: rate, bad: decrease, labelWindow: 7s}");
-        users.perTick = perTick;
+    @CsvSource({"absent, wait, false", "absent, wait, true", "absent, rollback, true", "turned away, wait, false",
+            "turned away, wait, true", "failed, wait, false"})
+    void a_pause_without_answered_users_leaves_their_labels_time(String were, String onNoData, boolean restart) {
+        policy(steps("{setWeight: 25}, {pause: {duration: 20s}}"),
+                "interval: 1s, minSampleSize: 100, maxDuration: 90s, onNoData: " + onNoData,
+                "{name: accuracy, kind: rate, bad: decrease, labelWindow: 15s}, {name: latency_p95, kind: quantile,"
+                        + " quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 10}}");
+        users.perTick = were.equals("absent") ? 0 : 20;
         users.fallback = true;
-        users.turnedAway = turnedAway;
+        users.turnedAway = were.equals("turned away") ? 1 : 0;
+        users.failing = were.equals("failed") ? 1 : 0;
         RolloutId id = world.rollout(V3, AP);
-        world.passes(25_000);
+        world.passes(40_000);
         if (restart) {
             world.station(AP).restart();
-            world.passes(2_000);
         }
 
         users.perTick = 50;
         users.turnedAway = 0;
+        users.failing = 0;
         world.until("the rollout's result", () -> world.state(id) != Rollout.State.RUNNING);
 
         assertThat(world.part(id, AP).why()).contains("accuracy is worse than allowed");
+    }
+
+    @Test
+    void the_wait_names_a_pause_that_may_have_begun_late() {
+        policy(QUARTER, BRISK, ACCURACY);
+        users.perTick = 0;
+        RolloutId id = rollsOutFor(15);
+        Instant now = world.time().wall();
+
+        String wait = world.read(state -> StepGates.told(state, id, AP, StepGates.clock(state, now))).orElseThrow()
+                .detail();
+
+        assertThat(wait).contains("The pause may still run");
     }
 
     @Test

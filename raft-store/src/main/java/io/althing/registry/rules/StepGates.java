@@ -92,8 +92,17 @@ public final class StepGates {
                 .map(agent -> "Agent " + agent + " holds the step up, and its status says why; stop it if it gets no"
                         + " users any more. ")
                 .orElse("");
-        return wait(wait.rule(), standby + wait.detail()
+        String pause = wait.rule().equals(EVIDENCE) && pausesForLabels(place)
+                ? "The pause may still run, since it begins with the canary's first answered user. "
+                : "";
+        return wait(wait.rule(), standby + pause + wait.detail()
                 + (wait.rule().equals(PERSON) ? " (the step has yet to pass its analysis, too)" : ""));
+    }
+
+    private static boolean pausesForLabels(RolloutSteps.Place place) {
+        return Policies.pauseAfter(place.policy(), place.part().step()) > 0 && place.policy().analysis().metrics()
+                .stream()
+                .anyMatch(rule -> rule.mode() != MetricRule.Mode.DRY_RUN && rule.labelWindowMillis().isPresent());
     }
 
     /** What the registry's clock would say if it were asked now: the time of the log never goes back, so it may be ahead of the wall clock. */
