@@ -19,6 +19,7 @@ import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
 import io.althing.registry.rules.Questions;
 import io.althing.registry.rules.Segments;
+import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -222,12 +223,22 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 approvable,
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
-                preview.abort(rollout), preview.reject(rollout), approvable ? preview.refusedApproval(rollout) : "",
+                preview.abort(rollout), preview.reject(rollout),
+                approvable ? quarantine(state, rollout) + preview.refusedApproval(rollout) : "",
                 preview.nextRollout(rollout.model(), state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
                         .filter(RegionRollout::open).map(RegionRollout::region).toList()),
                 preview.resumption(rollout.id()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());
+    }
+
+    /** The reason of the request has overridden it, perhaps unknowingly. */
+    private static String quarantine(RegistryState state, Rollout rollout) {
+        return state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                .flatMap(version -> Segments.quarantine(state, version))
+                .map(why -> rollout.version() + " is quarantined (" + why
+                        + "), and this rollout gives it to users all the same. ")
+                .orElse("");
     }
 
     /** The state names only the last vote; the story has those before it. */

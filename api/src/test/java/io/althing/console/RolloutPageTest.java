@@ -151,8 +151,10 @@ class RolloutPageTest {
         town.confirmAll();
         var again = new RolloutId(town.ulid());
         town.does(Town.OPERATOR, new Command.RequestRollout(again, Town.DIGITS, Town.V2, List.of(Town.EU), "nightly"));
-        assertThat(RolloutPage.of(town.state(), again, FRAME).orElseThrow().journey().parts().getFirst().waits())
-                .startsWith("v2 is quarantined (rolled back: harm (by olga)); waits for 1 approval");
+        var approver = new PageLayout("Rollout", "", Town.AP, Town.APPROVER, Optional.empty(), true, List.of());
+        RolloutPage page = RolloutPage.of(town.state(), again, approver).orElseThrow();
+        assertThat(List.of(page.journey().parts().getFirst().waits(), page.effect(page.actions().getFirst())))
+                .allSatisfy(said -> assertThat(said).startsWith("v2 is quarantined (rolled back: harm (by olga))"));
     }
 
     @Test
