@@ -8,7 +8,7 @@
 <section><form id="freeze" class="form" autocomplete="off" data-everywhere="${String.valueOf(page.everywhere())}">
 <label>Until <input type="datetime-local" name="until" required aria-describedby="until-note"></label>
 <p class="note" id="until-note"></p>
-<label>Why <input name="reason" required maxlength="1000" aria-describedby="reason-note"></label>
+<label>Why <input name="reason" required aria-describedby="reason-note"></label>
 <p class="note" id="reason-note">Shown with every rollout that waits, and kept in the audit log.</p>
 <fieldset><legend>Regions@if(!page.everywhere()) in which your roles hold@endif</legend>
 @for(String region : page.regions())<label><input type="checkbox" name="region" value="${region}" checked> ${region}</label>@endfor

@@ -6,7 +6,7 @@
 <h1>New version of <a href="/console/models/${model}">${model}</a></h1>
 @if(!page.layout().registers())<p>Registering a version needs the role operator for ${page.layout().modelNames()}. An administrator gives a token with it: <code>althing token issue YOU --role operator</code></p>@else
 <section><form id="register" class="form" autocomplete="off" autocapitalize="off" data-model="${model}" data-created="${page.created()}" data-program="${Assets.address("files.js")}" data-served="${page.servedName()}" data-schema="${page.servedSchema()}">
-<label>Version <input name="version" required maxlength="64" autofocus></label>
+<label>Version <input name="version" required autofocus></label>
 <label>Model file, and any files of its weights <input type="file" name="files" multiple required></label>
 <label>Format <input name="format" value="onnx" required></label>
 <label>Inputs and outputs <textarea name="ioSchema" rows="7" required spellcheck="false" aria-describedby="schema-note"></textarea></label>

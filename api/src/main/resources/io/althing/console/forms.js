@@ -60,6 +60,9 @@ async function change(method, path, body, condition) {
 function onSubmit(act) {
   // the first click of a double click may have raised a question that nobody has read yet
   form.addEventListener('click', event => { if (event.detail > 1 && event.target.matches('button:not([type])')) event.preventDefault(); });
+  form.addEventListener('input', ({target: {value, maxLength}}) => {
+    if (value.length === maxLength) fault.textContent = `This field ends after ${maxLength} characters; the rest is left out`;
+  });
   form.addEventListener('submit', async event => {
     event.preventDefault();
     const button = form.querySelector('button:not([type])');
