@@ -107,7 +107,7 @@ public final class LogsCommand implements Callable<Integer> {
         if (tail.isPresent()) {
             last(logs, wanted, tail.get()).forEach(next -> print(next, width));
         }
-        while (!output.closed()) {
+        while (!output.closed() && (follow || tail.isEmpty())) {
             Optional<MergedLogs.Next> next = logs.next();
             if (next.isPresent()) {
                 next.filter(each -> wanted.test(each.entry())).ifPresent(each -> print(each, width));
