@@ -40,7 +40,7 @@ def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File
             sides["inputs"][name] = _values.numbers(sides["inputs"][name], "INT" in datatype)
     data = _values.encode(sides)
     if len(data) > _LARGEST_EXAMPLES:
-        raise InvalidInput(f"the examples take {len(data) >> 20} MiB, and agents read 16 MiB; give fewer rows")
+        raise InvalidInput("the examples take more than the 16 MiB that agents read; give fewer rows")
     if own is not None:
         sides = json.loads(data)
         _require_fit(sides, schema)

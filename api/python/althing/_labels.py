@@ -31,7 +31,7 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
         raise InvalidInput(f"a label names another model than {model}; drop the column or key 'model'")
     body = _values.encode({"labels": items})
     if len(body) > _LARGEST:
-        raise InvalidInput(f"these labels take {len(body) >> 20} MiB, and an agent takes 16 MiB; send fewer at a time")
+        raise InvalidInput("these labels take more than the 16 MiB that an agent takes; send fewer at a time")
     headers = {"Content-Type": "application/json", "Authorization": "Bearer " + cluster.operations_token(token)}
     seconds = _SECONDS + len(items) // 2000
     try:
@@ -107,9 +107,10 @@ def _items(labels: Any) -> list[dict[str, Any]]:
 
 def _address(cluster: Cluster, agent: str) -> str:
     if "://" in agent:
-        return agent.rstrip("/")
+        return agent.rstrip("/").removesuffix("/v1/feedback")
     if agent not in cluster.operations:
-        raise InvalidInput(f"there is no region '{agent}' in {cluster.file}; it has {', '.join(cluster.operations)}")
+        hint = f". For an address, write to='http://{agent}'" if ":" in agent else ""
+        raise InvalidInput(f"there is no region '{agent}' in {cluster.file}; it has {', '.join(cluster.operations)}{hint}")
     url = cluster.operations[agent]
     if url is None:
         raise InvalidInput(f"{cluster.file} has no `operations` for {agent}; give that port as to='http://HOST:7703'")

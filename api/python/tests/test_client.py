@@ -228,6 +228,10 @@ class ClientTest(unittest.TestCase):
         self.addCleanup(setattr, LimitsRate, "asked", 0)
         self.assertRaises(althing.Unavailable, self.client.send_labels, self.model, {"r1": 1}, to=self.proxy(LimitsRate), token="t")
 
+    def test_an_agents_address_may_have_its_path_and_needs_its_scheme(self):
+        self.assertEqual(0, sum(self.client.send_labels(self.model, {}, to=US["operations"] + "/v1/feedback").values()))
+        self.assertRaisesRegex(althing.InvalidInput, "http://agent:7703", self.client.send_labels, self.model, {}, to="agent:7703")
+
     def test_a_notice_has_changed_nothing_but_a_cut_answer_may_have(self):
         self.assertRaises(althing.Unavailable, self.client_of(self.proxy(SendsNotice)).create_model, self.model)
         self.assertRaises(althing.OutcomeUnknown, self.client_of(self.proxy(CutsAnswers)).create_model, self.model)
