@@ -4,7 +4,6 @@ import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.registry.RegionPolicy;
-import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
 import io.althing.telemetry.Visits;
 import java.time.Duration;
@@ -23,22 +22,12 @@ final class AnalysisTime {
     /** How long the labels that decide anything are waited for. */
     private final Duration awaited;
     private final boolean waitsForUsers;
+    private final PauseTime pause = new PauseTime();
     private Optional<AgentTime> seenAt = Optional.empty();
     private Optional<Instant> storedAt = Optional.empty();
     private Optional<Duration> beforeStart = Optional.empty();
     private Duration beforeStep = Duration.ZERO;
-    private Duration watchedEarlier = Duration.ZERO;
     private boolean monitoring;
-    private long since;
-    private long checkedAt;
-    /** Whether the canary has answered a user in this step. */
-    private boolean answered;
-    /** The last check of the step that had all numbers; its beginning if there was none. A standstill moves it, to count only once. */
-    private long completeAt;
-    private boolean lacking;
-    private boolean counting;
-    /** Time of the step whose numbers will never come. */
-    private Duration missed = Duration.ZERO;
     /** For each version, how long the step had lasted at the last check in which it had users. */
     private Duration canarySeen = Duration.ZERO;
     private Duration stableSeen = Duration.ZERO;
@@ -70,8 +59,7 @@ final class AnalysisTime {
             Duration still = now.since(before.nanos()).minus(LONGEST_PASS);
             if (still.isPositive()) {
                 advance(new AgentTime(before.nanos() + still.toNanos(), before.wall().plus(still)), true);
-                missed = missed.plus(still);
-                completeAt += still.toNanos();
+                pause.stoodStill(still);
             }
         });
         advance(now, held);
@@ -88,19 +76,11 @@ final class AnalysisTime {
         seenAt = Optional.of(now);
     }
 
-    /**
-     * @param interrupted the step, if it goes on after a restart
-     * @param lasted the analysis' time, which stands for the step's where an earlier build kept none
-     */
+    /** With the parameters of {@link PauseTime#enter}. */
     void enter(AgentTime now, Optional<RunningStep> interrupted, Duration lasted, boolean monitors) {
         advance(now, false);
         monitoring = monitors;
-        since = now.nanos();
-        checkedAt = since;
-        answered = interrupted.filter(step -> step.unanswered().isEmpty()).isPresent();
-        completeAt = since;
-        counting = false;
-        missed = Duration.ZERO;
+        pause.enter(now, interrupted, lasted, awaited.isPositive() && !monitors);
         canarySeen = Duration.ZERO;
         stableSeen = Duration.ZERO;
         unseen = Duration.ZERO;
@@ -110,25 +90,15 @@ final class AnalysisTime {
         mayHaveCome = interrupted.filter(step -> step.waitedMillis().isEmpty()).isPresent();
         waited = Duration.ofMillis(interrupted.flatMap(RunningStep::waitedMillis).orElse(0L));
         units = 0;
-        watchedEarlier = interrupted.map(step -> step.watchedMillis().map(Duration::ofMillis).orElse(lasted))
-                .orElse(Duration.ZERO);
         beforeStep = analysis.lasted(now.wall());
         beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
     }
 
-    /** A check is taken. The time that lacks its numbers is not watched until they come, and they come only if counting had begun. */
+    /** @param complete whether the check had all numbers */
     void checked(AgentTime now, boolean complete, ArmWindows windows, Visits visits) {
         advance(now, false);
         Visits latest = visits.sinceRestart().orElse(visits);
-        if (!answered && answers(windows.canary(), latest.canary())) {
-            answered = true;
-            beginPause();
-        }
-        checkedAt = now.nanos();
-        missed = complete && !counting ? unwatched() : missed;
-        counting |= windows.canary().requests() > 0;
-        lacking = !complete;
-        completeAt = complete ? now.nanos() : completeAt;
+        pause.checked(now, complete, windows.canary(), latest.canary());
         canaryCame |= Absence.requests(windows.canary(), latest.canary()) > 0;
         stableCame |= Absence.requests(windows.stable(), latest.stable()) > 0;
         canarySeen = Absence.requests(windows.canary(), visits.canary()) > 0 ? stepLasted() : canarySeen;
@@ -136,23 +106,8 @@ final class AnalysisTime {
         unseen = stepLasted().minus(canarySeen.compareTo(stableSeen) < 0 ? canarySeen : stableSeen);
     }
 
-    /** A failure brings no label. */
-    private static boolean answers(ArmWindow window, Visits.Count visits) {
-        return window.requests() > window.errors() || visits.arrivals() > visits.unanswered() + visits.failed();
-    }
-
-    /** What a restart must know of a pause that has not begun. */
     Optional<Boolean> keptUnanswered() {
-        return answered ? Optional.empty() : Optional.of(true);
-    }
-
-    /** A pause gives labels their time, so it counts from the check before the canary's first user. */
-    private void beginPause() {
-        if (awaited.isPositive() && !monitoring) {
-            watchedEarlier = Duration.ZERO;
-            missed = Duration.ofNanos(Math.max(missed.toNanos(), checkedAt - since));
-            completeAt = Math.max(completeAt, checkedAt);
-        }
+        return pause.keptUnanswered();
     }
 
     /** Stops the time while the step waits for the first user of a version, who would otherwise find it used up. A blocked step uses its time. */
@@ -182,17 +137,12 @@ final class AnalysisTime {
         return unseen;
     }
 
-    /** Monotonic nanoseconds at which the step was entered. */
     long since() {
-        return since;
+        return pause.since();
     }
 
     Duration watchedEarlier() {
-        return watchedEarlier.minus(unwatched());
-    }
-
-    private Duration unwatched() {
-        return seenAt.filter(now -> lacking).map(now -> now.since(completeAt)).orElse(Duration.ZERO).plus(missed);
+        return pause.earlier().minus(seenAt.map(pause::unwatched).orElse(Duration.ZERO));
     }
 
     /** How much of the analysis' time the step has had since it was entered. */
@@ -209,8 +159,8 @@ final class AnalysisTime {
 
     /** How much of the step's pause is still over after a restart. */
     Duration keptOfStep() {
-        Duration watched = seenAt.map(now -> now.since(since)).orElse(Duration.ZERO).minus(unwatched());
-        return watchedEarlier.plus(watched).minus(lost(watched));
+        Duration watched = seenAt.map(now -> now.since(since()).minus(pause.unwatched(now))).orElse(Duration.ZERO);
+        return pause.earlier().plus(watched).minus(lost(watched));
     }
 
     private Duration lost(Duration of) {
