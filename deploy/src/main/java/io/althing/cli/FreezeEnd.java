@@ -6,8 +6,8 @@ import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -28,6 +28,8 @@ final class FreezeEnd {
     private static final Pattern DAY_AND_TIME = Pattern
             .compile("([a-z]+|[0-9]{4}-[0-9]{2}-[0-9]{2})?[ t]?([0-9]{1,2}:[0-9]{2}(?::[0-9]{2})?)?");
     private static final Pattern WEEKDAY_AND_DATE = Pattern.compile("([a-z]+) ([0-9]{4}-[0-9]{2}-[0-9]{2})");
+    private static final Pattern TIME_AND_OFFSET = Pattern
+            .compile("(\\S{10}[ T][0-9:.]+) ?(Z|UTC|GMT|(?:UTC|GMT)?[+-][0-9:]+)");
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("H:mm[:ss]", Locale.ROOT)
             .withResolverStyle(ResolverStyle.STRICT);
     /** A freeze that ended at midnight would let rollouts go on while nobody watches. */
@@ -58,14 +60,19 @@ final class FreezeEnd {
             return !said.isEmpty() && named.matches()
                     ? at(Optional.ofNullable(named.group(1)), Optional.ofNullable(named.group(2))
                             .map(time -> LocalTime.parse(time, CLOCK)).orElse(MORNING), now).toInstant()
-                    : OffsetDateTime
-                            .parse(said.toUpperCase(Locale.ROOT).replaceFirst(" (UTC|GMT)$", "Z")
-                                    .replaceFirst(" (UTC|GMT)", "").replace(' ', 'T'))
-                            .toInstant();
+                    : withOffset(said.toUpperCase(Locale.ROOT));
         } catch (DateTimeException e) {
             throw UserError.usage("--until " + text + " is no time: write monday, 'monday 14:00', tomorrow, 18:00,"
                     + " 2026-01-31, 2026-01-31T12:00Z, or a length such as 90m, 12h or 3d");
         }
+    }
+
+    private static Instant withOffset(String said) {
+        Matcher parts = TIME_AND_OFFSET.matcher(said);
+        if (!parts.matches()) {
+            throw new DateTimeException(said);
+        }
+        return LocalDateTime.parse(parts.group(1).replace(' ', 'T')).atZone(ZoneId.of(parts.group(2))).toInstant();
     }
 
     private static String withoutWeekday(String said) {
