@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import io.althing.page.Words;
+import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
@@ -10,8 +11,6 @@ import java.util.Optional;
 
 /** A canary's share as pages give it. A bandit's target is its ceiling and its report is its first share, so only its range is known. */
 final class CanaryWords {
-    private static final int ALL_USERS = 10_000;
-
     private CanaryWords() {}
 
     /** The share that the target gives its canary; empty without one. */
@@ -22,7 +21,7 @@ final class CanaryWords {
     /** The target's versions, with the canary's share. */
     static String target(RegistryState state, ServingTarget target) {
         Optional<CanaryShare> forAll = target.canary()
-                .filter(canary -> canary.live() == ALL_USERS && range(state, target).isEmpty());
+                .filter(canary -> canary.live() == BasisPoints.FULL && range(state, target).isEmpty());
         if (forAll.isPresent() && target.stable().isPresent()) {
             return forAll.get().version() + " (" + target.stable().get() + " stays loaded)";
         }

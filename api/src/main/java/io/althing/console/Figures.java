@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.page.Axes;
 import io.althing.page.Svg;
 import io.althing.page.Words;
+import io.althing.registry.BasisPoints;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RolloutId;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ public record Figures(String region, String verdict, String reason, List<String>
     private static final double UNBOUNDED = 20;
     /** A value of 0 counts as the least of the histogram, so such a ratio has no meaningful size. */
     private static final double HUGE = 1000;
-    private static final int ALL_USERS = 10_000;
 
     public Figures {
         signals = List.copyOf(signals);
@@ -84,7 +84,7 @@ public record Figures(String region, String verdict, String reason, List<String>
                                 metrics,
                                 chart);
                     }
-                    return part.share() == ALL_USERS
+                    return part.share() == BasisPoints.FULL
                             && Set.of("continue", "promote", "inconclusive", "no data").contains(verdict)
                                     ? new Figures(region, "not compared",
                                             "No user gets the version before now, so only a metric with an slo can show new harm, and the differences are from before; "

@@ -7,6 +7,7 @@ import io.althing.history.Difference;
 import io.althing.history.Happened;
 import io.althing.history.SuccessRate;
 import io.althing.registry.Alias;
+import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Lineage;
 import io.althing.registry.Model;
@@ -41,8 +42,6 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         List<VersionEntry> versions, boolean more,
         List<Place> serving, ServingChart chart, List<SuccessRate> rates, String unread,
         Optional<StoryLine.Link> namesake) {
-    private static final int ALL_USERS = 10_000;
-
     public static final String PENDING = "Too few regions hold its files for a rollout or a return to it. Regions fetch a new version's files by themselves."
             + " If retention has deleted an old one's, give it an alias and run: althing artifact put FILE";
 
@@ -146,7 +145,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
             }
             var notes = new ArrayList<String>();
             target.canary().filter(c -> c.version().equals(version)).ifPresent(c -> notes.add(share));
-            target.canary().filter(c -> !c.version().equals(version) && c.live() == ALL_USERS)
+            target.canary().filter(c -> !c.version().equals(version) && c.live() == BasisPoints.FULL)
                     .ifPresent(c -> notes.add("no users beside " + c.version()));
             if (target.fault().filter(fault -> fault.version().equals(version)).isPresent()) {
                 notes.add("cannot serve it");

@@ -1,5 +1,6 @@
 package io.althing.history;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
@@ -21,7 +22,6 @@ import java.util.TreeMap;
 
 /** Puts together which versions of a model regions served, from the targets they got and what they reported. */
 public final class Periods {
-    private static final int FULL = 10_000;
     private static final Comparator<Period> NEWEST_FIRST = Comparator.comparing(Period::from).reversed()
             .thenComparing(Period::region).thenComparing(Period::version);
 
@@ -131,7 +131,8 @@ public final class Periods {
     public static Map<VersionId, Integer> shares(ServingTarget.Actual actual) {
         var shares = new TreeMap<VersionId, Integer>();
         int canary = actual.canary().isPresent() ? actual.weightBasisPoints() : 0;
-        actual.stable().filter(version -> canary < FULL).ifPresent(version -> shares.put(version, FULL - canary));
+        actual.stable().filter(version -> canary < BasisPoints.FULL)
+                .ifPresent(version -> shares.put(version, BasisPoints.FULL - canary));
         actual.canary().filter(version -> canary > 0).ifPresent(version -> shares.merge(version, canary, Integer::sum));
         return shares;
     }

@@ -10,6 +10,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.TagText;
 import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
@@ -87,6 +88,15 @@ public final class Words {
 
     private static String rest(int count, String unit) {
         return count == 0 ? "" : " " + count + unit;
+    }
+
+    private static String served(ServingTarget.Actual actual) {
+        String stable = version(actual.stable());
+        return actual.canary()
+                .map(canary -> actual.weightBasisPoints() == BasisPoints.FULL && actual.stable().isPresent()
+                        ? canary + " (" + stable + " stays loaded)"
+                        : stable + " and " + canary + " at " + share(actual.weightBasisPoints()))
+                .orElse(stable);
     }
 
     private static String because(String why) {
@@ -258,9 +268,7 @@ public final class Words {
             case Event.TargetChanged e -> e.canary().filter(CanaryShare::mirrored)
                     .map(c -> e.region() + ": " + c.version() + " gets " + c.share()
                             + " of the requests; users get none of its answers");
-            case Event.ActualReported e -> Optional.of(e.region() + " serves " + version(e.actual().stable())
-                    + e.actual().canary().map(c -> " and " + c + " at " + share(e.actual().weightBasisPoints()))
-                            .orElse(""));
+            case Event.ActualReported e -> Optional.of(e.region() + " serves " + served(e.actual()));
             case Event.RegionCannotServe e ->
                 Optional.of(e.region() + " cannot serve " + e.version() + because(e.why()));
             case Event.RollbackVoteOpened e -> Optional.of("rollback vote opened"

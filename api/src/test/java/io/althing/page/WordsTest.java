@@ -8,8 +8,10 @@ import io.althing.registry.PolicySet;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,6 +40,18 @@ class WordsTest {
         town.does(Town.OPERATOR, new Command.AbortRollout(begun, "slow"));
         assertThat(Words.ofEntry(town.last())).filteredOn(line -> line.contains(" rolled back")).singleElement()
                 .asString().startsWith("ap-south");
+    }
+
+    @Test
+    void a_version_without_users_is_not_said_to_serve() {
+        assertThat(Words.of(reported(10_000))).contains("eu-west serves v2 (v1 stays loaded)");
+        assertThat(Words.of(reported(9_500))).contains("eu-west serves v1 and v2 at 95 %");
+    }
+
+    private static Event reported(int share) {
+        return new Event.ActualReported(Town.DIGITS, Town.EU,
+                new ServingTarget.Actual(7, Optional.of(Town.V1), Optional.of(Town.V2), share, Instant.EPOCH),
+                Town.signed(Town.EU));
     }
 
     @Test

@@ -24,7 +24,6 @@ final class RollbackNews {
     /** Regions confirm within a second; one that takes so long needs a look. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
     private static final Duration BETWEEN = Duration.ofMillis(200);
-    private static final int ALL_USERS = 10_000;
     /** Asking again does not change these answers. */
     private static final Set<Integer> REFUSED = Set.of(401, 403, 404);
 
@@ -217,7 +216,7 @@ final class RollbackNews {
     static String versions(JsonNode target) {
         JsonNode canary = target.path("canary");
         int live = canary.path("mirrored").asBoolean() ? 0 : canary.path("weightBasisPoints").asInt();
-        if (live == ALL_USERS && Views.upTo(target).isEmpty() && target.path("stable").isTextual()) {
+        if (live == BasisPoints.FULL && Views.upTo(target).isEmpty() && target.path("stable").isTextual()) {
             return canary.path("version").asText() + " (" + target.path("stable").asText() + " stays loaded)";
         }
         return target.path("stable").asText("nothing")

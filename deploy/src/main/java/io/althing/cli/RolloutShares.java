@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.althing.client.ApiClient;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
+import io.althing.registry.BasisPoints;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,8 +15,6 @@ import java.util.Optional;
  * @param targets the regions' targets for the rollout's model
  */
 record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
-    private static final int FULL = 10_000;
-
     /** The parts' weights stand alone if the targets cannot be read. */
     static RolloutShares read(ApiClient client, JsonNode whole) {
         try {
@@ -80,7 +79,7 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
 
     /** While the next version is monitored, the one before stays the stable one, even without users. */
     private boolean displaces(JsonNode canary) {
-        return canary.path("weightBasisPoints").asInt() == FULL && !isVersion(canary.path("version"));
+        return canary.path("weightBasisPoints").asInt() == BasisPoints.FULL && !isVersion(canary.path("version"));
     }
 
     private boolean copied(JsonNode part) {

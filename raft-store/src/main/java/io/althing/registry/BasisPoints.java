@@ -4,6 +4,9 @@ import java.math.BigDecimal;
 
 /** Shares of traffic in hundredths of a percent. */
 public final class BasisPoints {
+    /** All users. */
+    public static final int FULL = 10_000;
+
     private BasisPoints() {}
 
     /** Basis points as people write them. */

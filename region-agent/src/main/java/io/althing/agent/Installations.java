@@ -4,6 +4,7 @@ import io.althing.agent.link.RegistryAnswer;
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.LocalState;
+import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Texts;
@@ -30,7 +31,6 @@ import org.slf4j.LoggerFactory;
 final class Installations {
     private static final Logger LOG = LoggerFactory.getLogger(Installations.class);
     private static final int MOST_WORDS = 1000;
-    private static final int FULL = 10_000;
     private static final String LANE = "install/";
     /** A harmful version may keep its server too busy to answer, so a rollback waits no longer for that. */
     private static final Duration PROBE_PATIENCE = Duration.ofSeconds(1);
@@ -149,7 +149,7 @@ final class Installations {
 
     /** The canary's version, if it has all users. */
     private static Optional<VersionId> whole(Optional<CanaryShare> canary) {
-        return canary.filter(share -> share.live() == FULL).map(CanaryShare::version);
+        return canary.filter(share -> share.live() == BasisPoints.FULL).map(CanaryShare::version);
     }
 
     private boolean found(LocalState.Hosted version, Found found, AgentTime now) {

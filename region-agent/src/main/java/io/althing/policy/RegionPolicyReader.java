@@ -1,5 +1,6 @@
 package io.althing.policy;
 
+import io.althing.registry.BasisPoints;
 import java.util.Optional;
 import java.util.Arrays;
 import java.util.ArrayList;
@@ -16,8 +17,6 @@ import java.util.List;
 
 /** From the completed tree of a region's file to the registry's record. */
 final class RegionPolicyReader {
-    private static final int FULL = 10_000;
-
     private RegionPolicyReader() {}
 
     /** @param others the region's policies for certain models, from the same file */
@@ -45,7 +44,7 @@ final class RegionPolicyReader {
 
     /** Every strategy is a way to write steps. */
     private static List<RegionPolicy.Step> steps(RegionPolicy.Strategy kind, Fields strategy) {
-        var all = new RegionPolicy.Step.SetWeight(FULL);
+        var all = new RegionPolicy.Step.SetWeight(BasisPoints.FULL);
         return switch (kind) {
             case CANARY -> strategy.list("steps", RegionPolicyReader::step);
             case ALL_AT_ONCE, BLUE_GREEN -> List.of(all);

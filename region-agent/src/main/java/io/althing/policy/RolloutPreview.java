@@ -1,5 +1,6 @@
 package io.althing.policy;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
 
 /** When a rollout could reach each region at the earliest: people act at once, validation takes no time, and nothing fails. */
 public final class RolloutPreview {
-    private static final int FULL = 10_000;
     /** More than a month of windows of one minute, as a schedule with {@code *} for the minute makes them. */
     private static final int MOST_WINDOWS = 50_000;
     private static final Duration IN_SIGHT = Duration.ofDays(2 * 366);
@@ -92,7 +92,7 @@ public final class RolloutPreview {
                     ? AnalysisForecast.of(policy, users)
                     : AnalysisForecast.ofPauses(policy);
             preview.parts.put(policy.region(), new Part(policy, PolicyRules.wave(now.global(), policy.region()) + 1,
-                    compared, analysis, List.of(new Share(FULL, now.at()))));
+                    compared, analysis, List.of(new Share(BasisPoints.FULL, now.at()))));
         }
         // a step waits for others at most, so all are right after as many rounds
         int rounds = now.policies().stream().mapToInt(policy -> policy.steps().size() + 1).sum();
@@ -130,7 +130,7 @@ public final class RolloutPreview {
         List<Share> shares = new ArrayList<>();
         Instant at = opened(windows, others(part).reduce(now.at(), RolloutPreview::later));
         OptionalInt step = Policies.nextWeightStep(policy, -1);
-        while (part.compared() && step.isPresent() && Policies.weightAt(policy, step.getAsInt()) < FULL) {
+        while (part.compared() && step.isPresent() && Policies.weightAt(policy, step.getAsInt()) < BasisPoints.FULL) {
             boolean copies = policy.steps().get(step.getAsInt()) instanceof RegionPolicy.Step.Mirror;
             Share share = new Share(copies ? 0 : Policies.weightAt(policy, step.getAsInt()), at);
             shares.add(share);
@@ -138,7 +138,7 @@ public final class RolloutPreview {
             at = opened(windows, inStep(part, share).reduce(passed, RolloutPreview::later));
             step = Policies.nextWeightStep(policy, step.getAsInt());
         }
-        shares.add(new Share(FULL, at));
+        shares.add(new Share(BasisPoints.FULL, at));
         return new Part(policy, part.wave(), part.compared(), part.analysis(), shares);
     }
 

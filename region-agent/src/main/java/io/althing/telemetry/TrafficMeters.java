@@ -1,6 +1,7 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
+import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -38,7 +39,6 @@ import java.util.stream.Stream;
  * series, so that their number stays small.
  */
 public final class TrafficMeters implements TrafficObserver {
-    private static final int FULL = 10_000;
     /** Above the longest time that a request may take. */
     private static final Duration LAST_BUCKET = Duration.ofSeconds(70);
     /** Small models answer within a fraction of a millisecond. */
@@ -204,7 +204,8 @@ public final class TrafficMeters implements TrafficObserver {
     public void routed(ActualWeights actual) {
         Map<VersionId, Integer> now = new HashMap<>();
         actual.stable().ifPresent(
-                stable -> now.merge(stable, FULL - actual.canary().map(CanaryShare::live).orElse(0), Integer::sum));
+                stable -> now.merge(stable, BasisPoints.FULL - actual.canary().map(CanaryShare::live).orElse(0),
+                        Integer::sum));
         actual.canary().ifPresent(share -> now.merge(share.version(), share.live(), Integer::sum));
         Map<VersionId, Weight> known = weights.computeIfAbsent(actual.model(),
                 model -> new ConcurrentHashMap<>());
@@ -216,7 +217,7 @@ public final class TrafficMeters implements TrafficObserver {
     private Weight gauge(ModelName model, VersionId version) {
         AtomicInteger weight = new AtomicInteger();
         return new Weight(weight, Gauge
-                .builder("althing.traffic.weight", weight, basisPoints -> basisPoints.get() / (double) FULL)
+                .builder("althing.traffic.weight", weight, basisPoints -> basisPoints.get() / (double) BasisPoints.FULL)
                 .tags("model", model.value(), "version", version.value())
                 .description("share of the model's traffic meant for the version, 0 to 1").register(meters));
     }

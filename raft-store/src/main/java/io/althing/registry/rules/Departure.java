@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Index;
@@ -113,9 +114,9 @@ final class Departure {
     /** Whether the region's last word is that all its users get the version, with the one before only loaded beside it. */
     static boolean switched(RegistryState state, Rollout rollout, RegionRollout part) {
         return FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK && part.full()
-                && part.weightBasisPoints() == PolicyRules.FULL
+                && part.weightBasisPoints() == BasisPoints.FULL
                 && state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).flatMap(ServingTarget::actual)
-                        .filter(actual -> actual.weightBasisPoints() == PolicyRules.FULL)
+                        .filter(actual -> actual.weightBasisPoints() == BasisPoints.FULL)
                         .flatMap(ServingTarget.Actual::canary).equals(Optional.of(rollout.version()));
     }
 

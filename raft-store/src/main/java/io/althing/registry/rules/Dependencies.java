@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Dependency;
 import io.althing.registry.Dependents;
@@ -157,7 +158,7 @@ public final class Dependencies {
         return state.get(Table.TARGETS, Table.key(component.model(), region))
                 .filter(target -> target.stable().equals(Optional.of(component.version())))
                 .filter(target -> target.fault().filter(fault -> fault.version().equals(component.version())).isEmpty())
-                .filter(target -> target.canary().map(CanaryShare::live).orElse(0) <= PolicyRules.FULL / 2)
+                .filter(target -> target.canary().map(CanaryShare::live).orElse(0) <= BasisPoints.FULL / 2)
                 .flatMap(ServingTarget::actual).filter(actual -> actual.answersWith(component.version())).isPresent();
     }
 

@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -37,7 +38,7 @@ public final class Policies {
         var analysis = new RegionPolicy.Analysis(30_000, 400, 7_200_000, new BigDecimal("0.01"), new BigDecimal("0.05"),
                 RegionPolicy.OnInconclusive.PAUSE, RegionPolicy.OnNoData.WAIT, List.of());
         return new RegionPolicy(region, "built-in", RegionPolicy.Strategy.ALL_AT_ONCE,
-                List.of(new RegionPolicy.Step.SetWeight(PolicyRules.FULL)), analysis,
+                List.of(new RegionPolicy.Step.SetWeight(BasisPoints.FULL)), analysis,
                 new RegionPolicy.Gates(0, 0, List.of()), new RegionPolicy.Rollback(120_000),
                 new RegionPolicy.Partition(RegionPolicy.OnPartition.ROLLBACK, 60_000),
                 new RegionPolicy.Accepts(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false));

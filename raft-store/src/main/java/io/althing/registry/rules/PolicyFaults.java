@@ -82,12 +82,12 @@ final class PolicyFaults {
                 if (live) {
                     fault(at + ".mirror", BasisPoints.percent(mirror.basisPoints()),
                             "comes after callers got answers of the canary; put it first");
-                } else if (mirror.basisPoints() < 1 || mirror.basisPoints() >= PolicyRules.FULL) {
+                } else if (mirror.basisPoints() < 1 || mirror.basisPoints() >= BasisPoints.FULL) {
                     fault(at + ".mirror", BasisPoints.percent(mirror.basisPoints()),
                             "must be above 0 and below 100; the others are what the copies are compared with");
                 }
             } else if (step.basisPoints() > 0 || step instanceof Step.SetWeight) {
-                if (step.basisPoints() <= before || step.basisPoints() > PolicyRules.FULL) {
+                if (step.basisPoints() <= before || step.basisPoints() > BasisPoints.FULL) {
                     fault(at + ".setWeight", BasisPoints.percent(step.basisPoints()),
                             "weights must rise, from above 0 to 100");
                 }
@@ -101,14 +101,14 @@ final class PolicyFaults {
         if (policy.steps().isEmpty() || policy.steps().get(0) instanceof Step.Pause) {
             fault(STEPS, policy.steps().size() + " steps", "must begin with setWeight or mirror");
         }
-        if (before != PolicyRules.FULL || !(policy.steps().get(policy.steps().size() - 1) instanceof Step.SetWeight)) {
+        if (before != BasisPoints.FULL || !(policy.steps().get(policy.steps().size() - 1) instanceof Step.SetWeight)) {
             fault(STEPS, "ends at " + BasisPoints.percent(before), "the last step must be setWeight: 100");
         }
     }
 
     private void explore(String at, Step.Explore explore) {
         if (explore.least() < 1 || explore.least() > explore.basisPoints()
-                || explore.basisPoints() >= PolicyRules.FULL) {
+                || explore.basisPoints() >= BasisPoints.FULL) {
             fault(at + ".explore", BasisPoints.percent(explore.least()) + " to "
                     + BasisPoints.percent(explore.basisPoints()),
                     "floor and ceiling must lie between 0 and 100, the floor first");
@@ -224,7 +224,7 @@ final class PolicyFaults {
     }
 
     private void minor() {
-        int before = PolicyRules.FULL;
+        int before = BasisPoints.FULL;
         for (int share : policy.rollback().minor()) {
             if (share >= before || share < 0) {
                 fault("spec.rollback.minor.gradual", BasisPoints.percent(share),

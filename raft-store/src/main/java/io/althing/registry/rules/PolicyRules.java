@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 
 /** What makes a policy file, or a set of them, impossible whatever anybody accepts. All faults are named at once. */
 public final class PolicyRules {
-    static final int FULL = 10_000;
-
     private PolicyRules() {}
 
     /** How strong evidence is that a harmless version shows with this probability at most, for people: 0.01 is "1 in 100". */
@@ -199,7 +197,7 @@ public final class PolicyRules {
         var objections = new ArrayList<PolicySet.Objection>();
         RegionPolicy.Accepts bounds = own.accepts();
         int first = firstWeight(other);
-        RegionPolicy.Strategy really = first == FULL && other.strategy() == RegionPolicy.Strategy.CANARY
+        RegionPolicy.Strategy really = first == BasisPoints.FULL && other.strategy() == RegionPolicy.Strategy.CANARY
                 ? RegionPolicy.Strategy.ALL_AT_ONCE
                 : other.strategy();
         String steps = "spec.strategy." + strategy(other.strategy());

@@ -65,11 +65,11 @@ final class RolloutSteps {
         Region region = place.part().region();
         RegionPolicy.Step next = place.policy().steps().get(step);
         Optional<RegionPolicy.Monitoring> after = place.policy().monitoring()
-                .filter(m -> next.basisPoints() == PolicyRules.FULL && !place.part().unjudged(rollout.version()));
+                .filter(m -> next.basisPoints() == BasisPoints.FULL && !place.part().unjudged(rollout.version()));
         int weight = next.basisPoints() - after.map(RegionPolicy.Monitoring::holdbackBasisPoints).orElse(0);
         RegionRollout.Phase phase = after.isPresent()
                 ? RegionRollout.Phase.MONITORING
-                : weight == PolicyRules.FULL ? RegionRollout.Phase.PROMOTED : RegionRollout.Phase.CANARY;
+                : weight == BasisPoints.FULL ? RegionRollout.Phase.PROMOTED : RegionRollout.Phase.CANARY;
         var advanced = new Event.RegionAdvanced(rollout.id(), region, step, weight, context.agreed(), phase);
         if (phase == RegionRollout.Phase.PROMOTED) {
             return keepsTarget(context.state(), place) ? List.of(advanced) : List.of(advanced, stable(rollout, region));
@@ -103,7 +103,7 @@ final class RolloutSteps {
     }
 
     static List<Event> monitored(Rollout rollout, RegionRollout part, long since) {
-        return List.of(new Event.RegionAdvanced(rollout.id(), part.region(), part.step(), PolicyRules.FULL,
+        return List.of(new Event.RegionAdvanced(rollout.id(), part.region(), part.step(), BasisPoints.FULL,
                 since, RegionRollout.Phase.PROMOTED), stable(rollout, part.region()));
     }
 

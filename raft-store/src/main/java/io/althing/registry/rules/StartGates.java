@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
@@ -140,7 +141,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
     /** Lockstep holds up only a region in which some users get the version's answers and others do not. */
     private static boolean splits(RegionPolicy.Step step) {
         return !(step instanceof RegionPolicy.Step.Mirror) && step.basisPoints() > 0
-                && step.basisPoints() < PolicyRules.FULL;
+                && step.basisPoints() < BasisPoints.FULL;
     }
 
     /** Why the region's wave never starts: every region of one before it rolled the version back. */

@@ -354,7 +354,7 @@ public final class StepGates {
     }
 
     private static boolean lacksProof(RolloutSteps.Place place) {
-        return Policies.weightAt(place.policy(), nextStep(place)) == PolicyRules.FULL && !place.part().promotable()
+        return Policies.weightAt(place.policy(), nextStep(place)) == BasisPoints.FULL && !place.part().promotable()
                 && place.policy().analysis().metrics().stream()
                         .anyMatch(m -> m.mode() != MetricRule.Mode.DRY_RUN && m.promoteWithin().isPresent());
     }

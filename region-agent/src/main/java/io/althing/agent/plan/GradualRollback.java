@@ -1,5 +1,6 @@
 package io.althing.agent.plan;
 
+import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegionPolicy;
@@ -12,8 +13,6 @@ import java.util.Optional;
 
 /** The way out of a version that failed by a minor metric alone: by the falling shares of the policy, an interval between checks for each. */
 final class GradualRollback {
-    private static final int FULL = 10_000;
-
     private GradualRollback() {}
 
     /** The share that the version still has now; empty if it leaves at once, or has left. */
@@ -53,7 +52,7 @@ final class GradualRollback {
 
     private static int weight(Rollout rollout, ActualWeights actual) {
         return actual.stable().equals(Optional.of(rollout.version()))
-                ? FULL
+                ? BasisPoints.FULL
                 : actual.canary().filter(share -> share.rollout().equals(rollout.id())).map(CanaryShare::live)
                         .orElse(0);
     }
