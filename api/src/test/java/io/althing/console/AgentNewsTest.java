@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
@@ -54,6 +55,14 @@ class AgentNewsTest {
     }
 
     @Test
+    void labels_of_the_step_before_do_not_hide_a_region_without_users() throws Exception {
+        List<JsonNode> agents = agent(true, 9);
+        ((ObjectNode) agents.getFirst().path("analyses").get(0)).put("awaitsFirstUser", true);
+
+        assertThat(overview(agents).needs()).singleElement().asString().contains("waits for users in us-east");
+    }
+
+    @Test
     void a_silent_agent_is_named_in_place_of_its_analysis() {
         assertThat(Figures.of(List.of(), overview(List.of()).rollouts().getFirst())).singleElement().asString()
                 .contains("us-east", "not heard");
@@ -70,5 +79,6 @@ class AgentNewsTest {
 
         assertThat(journey.parts().getLast().waits()).contains("no holdback to compare v2 with");
         assertThat(Figures.of(List.of(agent), journey).getFirst().verdict()).isEqualTo("not compared");
+        assertThat(CanaryWords.target(alone.state(), alone.target(Town.US))).isEqualTo("v2 (v1 stays loaded)");
     }
 }

@@ -64,7 +64,22 @@ class PolicyEditorTest {
             requireOwnFileIsKnownAfterAReload(browser);
             requireRepeatNoticesALaterFile(browser);
             requireDownloadAsksOnceAtASlowNode(browser);
+            requireDiscardAsks(browser);
         }
+    }
+
+    private static void requireDiscardAsks(Chromium browser) throws Exception {
+        String text = "document.querySelector('[name=text]').value";
+        browser.type("[name=text]", "an hour's work");
+        browser.value("window.confirm = () => { window.asked = true; return false; }; true");
+        browser.press("Discard my changes");
+        browser.await("window.asked");
+        assertThat(browser.value(text).asText()).contains("an hour's work");
+
+        browser.value("window.confirm = () => true; true");
+        browser.press("Discard my changes");
+        browser.await("window.asked === undefined && document.readyState === 'complete'");
+        assertThat(browser.value(text).asText()).doesNotContain("an hour's work");
     }
 
     private static void requireDownloadAsksOnceAtASlowNode(Chromium browser) throws Exception {
