@@ -4,7 +4,8 @@
 <h1>Audit log</h1>
 <form autocomplete="off" autocapitalize="off" class="search" role="search" action="/console/audit">
 @for(String field : page.fields())
-<label>${field} <input name="${field}" value="${page.search().text(field)}"></label>
+<label>${field} <input name="${field}" value="${page.search().text(field)}" list="${page.offered(field).isEmpty() ? null : field + "s"}"></label>
+@if(!page.offered(field).isEmpty())<datalist id="${field}s">@for(String value : page.offered(field))<option value="${value}"></option>@endfor</datalist>@endif
 @endfor
 <button>Search</button></form>
 <section>@if(page.entries().isEmpty() && page.next().isPresent())<p class="empty">None among the entries searched so far.</p>

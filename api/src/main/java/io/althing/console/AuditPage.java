@@ -2,6 +2,7 @@ package io.althing.console;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
+import io.althing.codec.AuditEntryCodec;
 import io.althing.registry.ModelName;
 import io.althing.search.AuditSearch;
 import java.util.List;
@@ -24,6 +25,15 @@ public record AuditPage(PageLayout layout, Search search, List<StoryLine> entrie
     /** The fields of the search form. */
     public List<String> fields() {
         return FIELDS;
+    }
+
+    /** What the browser offers in a field. */
+    public List<String> offered(String field) {
+        return switch (field) {
+            case "action" -> AuditEntryCodec.actions().stream().sorted().toList();
+            case "event" -> AuditEntryCodec.eventTypes().stream().sorted().toList();
+            default -> List.of();
+        };
     }
 
     static AuditSearch.Query query(Search search) {

@@ -7,6 +7,7 @@ import io.althing.audit.json.MalformedException;
 import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.Blob;
+import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.Outcome;
 import io.althing.registry.Proposal;
@@ -49,6 +50,11 @@ public final class AuditEntryCodec {
     public static List<String> eventTypes() {
         return RecordShape.cases(Event.class).stream().filter(type -> !Event.HOUSEKEEPING.contains(type))
                 .map(AuditEntryCodec::eventType).toList();
+    }
+
+    /** The {@code action} of every command. */
+    public static List<String> actions() {
+        return RecordShape.cases(Command.class).stream().map(type -> KebabNames.kebab(type.getSimpleName())).toList();
     }
 
     /** The {@code type} that events of this class have in an entry. */
