@@ -117,7 +117,7 @@ record Preview(RegistryState state, Actor reader) {
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
                         + back.map(event -> kept(event, regions, accepted)).orElse("")
                         + endedMonitorings(model, accepted) + endedRollouts(accepted, "")
-                        + leaving(accepted, regions)
+                        + leaving(model, accepted, regions)
                         + broken(model, accepted)
                         + (version.isEmpty() && moves.isEmpty() && served(model) ? ANOTHER : "");
             }
@@ -178,17 +178,21 @@ record Preview(RegistryState state, Actor reader) {
     /** The rollouts that a stop in these regions would end in all of theirs, and the models that would lose a component. */
     String stop(ModelName model, List<Region> regions) {
         return outcome(new Command.StopServing(model, regions, REASON)) instanceof Outcome.Accepted accepted
-                ? (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions")) + leaving(accepted, regions)
+                ? (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions"))
+                        + leaving(model, accepted, regions)
                         + broken(model, accepted)
                 : "";
     }
 
     /** The regions that leave a rollout by a request that names regions, also those that it does not name. */
-    private String leaving(Outcome.Accepted accepted, List<Region> asked) {
+    private String leaving(ModelName model, Outcome.Accepted accepted, List<Region> asked) {
         List<Event.RegionRolledBack> left = events(accepted, Event.RegionRolledBack.class)
                 .filter(any -> !asked.isEmpty()).toList();
         return left.stream().map(
-                each -> " " + each.region() + " leaves the rollout" + (asked.contains(each.region()) ? "." : " too."))
+                each -> " " + each.region() + " leaves the rollout"
+                        + state.get(Table.ROLLOUTS, each.rollout().value()).map(Rollout::model)
+                                .filter(other -> !other.equals(model)).map(other -> " of " + other).orElse("")
+                        + (asked.contains(each.region()) ? "." : " too."))
                 .distinct().collect(Collectors.joining())
                 + left.stream().map(Event.RegionRolledBack::rollout).distinct().filter(this::isPaused)
                         .map(id -> new Preview(Registry.after(state, accepted, Instant.now()), reader).resumption(id))
