@@ -3,6 +3,7 @@ package io.althing.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
+import io.althing.audit.json.Json;
 import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionSearch;
 import io.althing.codec.AuditEntryCodec;
@@ -20,15 +21,19 @@ import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.page.Words;
+import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.IoSchema;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.Outcome;
+import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.Registry;
 import io.althing.search.AuditSearch;
 import io.althing.search.StateSubjects;
 import io.althing.store.ColdStoreFault;
@@ -144,6 +149,7 @@ public final class ConsoleResource implements Resource {
                     (state, layout) -> RegisterPage.of(state, model, layout), UnaryOperator.identity());
         });
         routes.plain(HttpMethod.POST, "/console/models/:model/register/check", MOST_SCHEMA_BYTES, this::checkSchema);
+        routes.plain(HttpMethod.POST, "/console/models/:model/register/try", MOST_SCHEMA_BYTES, this::tryVersion);
         pages.page(routes, "/console/models/:model/versions/:version",
                 context -> versions(model(context), List.of(context.pathParam("version"))));
         pages.page(routes, "/console/models/:model/compare", context -> versions(model(context),
@@ -165,6 +171,16 @@ public final class ConsoleResource implements Resource {
         return call.search(() -> Answer.ok(call.wire().json(
                 api.store().read(new Consistency.Local(), state -> SchemaCheck.of(state, model, typed)).join()
                         .value())));
+    }
+
+    /** Refuses what the registration would refuse, before its files are sent. */
+    private Future<Answer> tryVersion(Call call) {
+        var proposal = new Proposal("console", call.actor(), api.node(), Optional.empty(),
+                call.command(Command.RegisterVersion.class, Map.of("model", call.path("model")), Map.of()));
+        return call.search(() -> switch (read(state -> Registry.dryRun(state, proposal, api.clock().instant()))) {
+            case Outcome.Rejected refused -> throw Problems.of(refused.rejection(), call.actor()).asException();
+            case Outcome.Accepted accepted -> Answer.ok(Json.object(Map.of()));
+        });
     }
 
     private static ModelName model(RoutingContext context) {

@@ -300,6 +300,13 @@ async function newVersion() {
     throw new Error(`${whole} ${AGAIN} to register it all the same`);
   }
 
+  // Each file stands in with a digest of its own.
+  async function requireAcceptable(body) {
+    const artifacts = [...form.elements.files.files].map(({name, size}, at) => ({name, size, format: field('format'), digest: String(at).padStart(64, '0')}));
+    const {status, said} = await ask('POST', `/console/models/${model}/register/try`, {...body, artifacts});
+    if ([400, 409, 422].includes(status)) throw refusal(status, said);
+  }
+
   // Reading a large file takes minutes.
   async function requireSizes() {
     const most = (await ask('GET', `/v1/artifacts/${'0'.repeat(64)}/upload`)).said?.maxBytes;
@@ -337,6 +344,7 @@ async function newVersion() {
     if (known.status === 200) throw new Error(`${model} has a version ${version} already, and versions do not change; choose another name`);
     if (known.status >= 400 && known.status < 500 && known.status !== 404) throw refusal(known.status, known.said);
     await requireSizes();
+    if (!unsettled.open) await requireAcceptable(body);
     await requireFit(body.ioSchema);
     try {
       const artifacts = [];
@@ -446,8 +454,12 @@ function newFreeze() {
     if (field('models') && !models.length) throw new Error('Name the models, or leave the field empty');
     if (new Date(until.value) <= new Date()) throw new Error('This time has passed; choose a later one');
     const all = form.dataset.everywhere === 'true' && regions.length === boxes.length;
+    const body = {until: new Date(until.value).toISOString(), reason: field('reason'), regions: all ? [] : regions, models};
     const repeated = unsettled.open;
-    const {id} = await change('POST', '/v1/freezes', {until: new Date(until.value).toISOString(), reason: field('reason'), regions: all ? [] : regions, models});
+    if (repeated && unsettled.text !== JSON.stringify(['/v1/freezes', body])) {
+      throw new Error(`Your earlier try ${DOUBT}, and this freeze would not replace that one. The overview shows all freezes; to begin another, reload the page`);
+    }
+    const {id} = await change('POST', '/v1/freezes', body);
     if (repeated && (await ask('GET', '/v1/freezes')).said?.items?.every(freeze => freeze.id !== id)) {
       throw new Error(`Your earlier try began a freeze, and somebody has lifted it since. ${AGAIN} to begin another`);
     }

@@ -64,6 +64,18 @@ class EditFormsTest {
     }
 
     @Test
+    void a_freeze_that_is_narrowed_after_a_lost_answer_does_not_pass_for_the_only_one() throws Exception {
+        browser.follow("rollouts");
+        browser.follow("Freeze rollouts");
+        browser.await("document.forms.freeze.until.value");
+        browser.type("[name=reason]", "sale");
+        pressAndLoseTheAnswer("Freeze");
+        browser.type("[name=models]", "digits");
+        browser.press("Freeze");
+        browser.await("document.body.innerText.includes('would not replace that one')");
+    }
+
+    @Test
     void a_repeated_freeze_that_was_lifted_meanwhile_does_not_pass_for_begun() throws Exception {
         browser.follow("rollouts");
         browser.follow("Freeze rollouts");

@@ -143,6 +143,21 @@ class RegisterFormTest {
     }
 
     @Test
+    void a_slip_in_the_lineage_is_refused_before_the_upload(@TempDir Path data, @TempDir Path profile)
+            throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            Path model = fillIn(region, browser, data);
+            browser.value("window.fetch = plain; true");
+
+            assertThat(tried(browser)).contains("lineage.parent");
+            browser.type("[name=data]", "abc");
+            assertThat(tried(browser)).contains("not a SHA-256");
+            assertThat(region.artifacts().find(Sha256.of(Files.readAllBytes(model)))).isEmpty();
+        }
+    }
+
+    @Test
     void a_file_that_is_too_large_is_not_read_and_a_namesake_gets_no_version(@TempDir Path data, @TempDir Path profile)
             throws Exception {
         try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
@@ -176,7 +191,7 @@ class RegisterFormTest {
         }
     }
 
-    /** With a parent that the node refuses after the upload. Returns the model's file. */
+    /** With a parent that the node refuses after the upload, since the try before it gets no answer. Returns the model's file. */
     private static Path fillIn(TestRegion region, Chromium browser, Path folder) throws Exception {
         String page = "/console/models/digits/register";
         region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"digits\"}");
@@ -185,6 +200,8 @@ class RegisterFormTest {
         String tensors = "[{\"name\": \"x\", \"datatype\": \"FP32\", \"shape\": [-1]}]";
         browser.type("[name=version]", "v1");
         browser.type("[name=parent]", "v0");
+        browser.value(
+                "window.plain = fetch; window.fetch = (to, how) => to.endsWith('/try') ? Promise.reject() : plain(to, how); true");
         browser.type("[name=format]", "pickle");
         browser.type("[name=ioSchema]", "{\"inputs\": " + tensors + ", \"outputs\": " + tensors + "}");
         Path model = Files.writeString(folder.resolve("model.pkl"), "trained");
