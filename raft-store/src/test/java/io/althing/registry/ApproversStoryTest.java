@@ -2,6 +2,7 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,6 +22,16 @@ class ApproversStoryTest {
                 new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
         assertThat(own).isInstanceOf(Outcome.Rejected.class);
         assertThat(town.waits(id, Town.AP)).isEqualTo("approval");
+    }
+
+    @Test
+    void a_day_for_approvals_is_told_in_hours() {
+        Town slow = Town.serving(p -> p.with(new RegionPolicy.Gates(1, 86_400_000, List.of())), global -> global);
+        var id = new RolloutId(slow.ulid());
+        slow.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), ""));
+
+        assertThat(StepGates.told(slow.state(), id, Town.AP, StepGates.clock(slow.state(), Town.NOON)).orElseThrow()
+                .detail()).contains("for 24 h 0 min more");
     }
 
     @Test

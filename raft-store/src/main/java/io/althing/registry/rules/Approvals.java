@@ -78,9 +78,25 @@ public final class Approvals {
     static String waiting(RegistryState state, Rollout rollout, long agreedMillis) {
         return "waits for " + words(awaited(state, rollout)) + " other than "
                 + String.join(", ", rollout.requesters())
-                + rollout.approvalDeadline().map(due -> ", for "
-                        + Duration.ofMillis(Math.max(0, due - agreedMillis)).toMinutes() + " minutes more").orElse("")
+                + left(rollout, agreedMillis).map(Approvals::inMinutes).orElse("")
                 + ": althing rollout approve " + rollout.id();
+    }
+
+    /** The wait for approvals with a long time in hours. For people only. */
+    static StepGates.Wait told(RegistryState state, RolloutId id, long agreedMillis, StepGates.Wait wait) {
+        return state.get(Table.ROLLOUTS, id.value()).flatMap(rollout -> left(rollout, agreedMillis))
+                .filter(left -> left.toHours() >= 2)
+                .map(left -> new StepGates.Wait(wait.rule(), wait.detail().replace(inMinutes(left),
+                        ", for " + left.toHours() + " h " + left.toMinutesPart() + " min more")))
+                .orElse(wait);
+    }
+
+    private static Optional<Duration> left(Rollout rollout, long agreedMillis) {
+        return rollout.approvalDeadline().map(due -> Duration.ofMillis(Math.max(0, due - agreedMillis)));
+    }
+
+    private static String inMinutes(Duration left) {
+        return ", for " + left.toMinutes() + " minutes more";
     }
 
     static Outcome approve(DecisionContext context, Command.ApproveRollout command) {

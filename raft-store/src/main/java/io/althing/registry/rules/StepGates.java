@@ -69,6 +69,7 @@ public final class StepGates {
                         .or(() -> lingering(state, place, wait))
                         .or(() -> RolloutLimit.told(state, place.rollout(), wait, now.time()))
                         .orElse(wait)))
+                .map(whole -> Approvals.told(state, rollout, clock(state).agreedMillis(), whole))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
     }
 
