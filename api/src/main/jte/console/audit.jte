@@ -8,9 +8,10 @@
 @if(!page.offered(field).isEmpty())<datalist id="${field}s">@for(String value : page.offered(field))<option value="${value}"></option>@endfor</datalist>@endif
 @endfor
 <button>Search</button></form>
+@if(!page.search().text("action").isEmpty())<p class="note">An action is the command that was sent, and several commands can have the same effect: MLflow's clients register a version with add-version. To find every entry with an effect, search by event, such as version-registered.</p>@endif
 <section>@if(page.entries().isEmpty() && page.next().isPresent())<p class="empty">None among the entries searched so far.</p>
 @elseif(page.entries().isEmpty() && page.search().from().isPresent())<p class="empty">No older entry matches.</p>
-@elseif(page.entries().isEmpty() && !page.search().wanted().isEmpty())<p class="empty">No entry matches. Each field takes a whole name, not a part of it.</p>@else
+@elseif(page.entries().isEmpty() && !page.search().wanted().isEmpty())<p class="empty">No entry matches.@if(page.typed()) Each field takes a whole name, not a part of it.@endif</p>@else
 @template.console.story(entries = page.entries())@endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">Older entries</a></p>@endif</section>
 `)

@@ -36,6 +36,11 @@ public record AuditPage(PageLayout layout, Search search, List<StoryLine> entrie
         };
     }
 
+    /** Whether the search has a value that no field offers. */
+    public boolean typed() {
+        return search.wanted().keySet().stream().anyMatch(field -> !offered(field).contains(search.text(field)));
+    }
+
     static AuditSearch.Query query(Search search) {
         EntryFilter filter = EntryFilter.ALL;
         for (String field : search.wanted().keySet()) {

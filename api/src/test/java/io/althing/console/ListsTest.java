@@ -68,6 +68,13 @@ class ListsTest {
         return reply.body();
     }
 
+    @Test
+    void an_offered_action_without_entries_is_not_taken_for_a_part_of_a_name() {
+        assertThat(page("/console/audit?action=add-version"))
+                .contains("<option value=\"add-version\">", "No entry matches", "search by event")
+                .doesNotContain("whole name");
+    }
+
     /** What the lines of this page and of all that follow lead to. */
     private List<String> listed(String first) {
         List<String> all = new ArrayList<>();
