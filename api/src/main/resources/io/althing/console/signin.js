@@ -30,4 +30,5 @@ async function goOnIfSignedIn() {
 }
 
 document.addEventListener('visibilitychange', goOnIfSignedIn);
+window.addEventListener('focus', goOnIfSignedIn);
 goOnIfSignedIn();
