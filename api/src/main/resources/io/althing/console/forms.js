@@ -6,6 +6,7 @@ const items = name => field(name).split(/[\s,]+/).filter(item => item);
 const OWN = {'X-Requested-With': 'console'};
 const AGAIN = 'Press the button once more';
 const DOUBT = 'may have taken effect';
+const EXAMPLES = 'reference-answers.json';
 
 // ---- asking the node ----
 
@@ -31,9 +32,16 @@ async function pageNow() {
 }
 
 let unsettled = {};
+// Tabs share the sign-in, and a node knows a repeat only from the same sender.
+const reader = () => document.querySelector('.who').firstChild.textContent.trim();
+let sender;
 
 // The same again after no answer is the same request, with its first condition, and takes effect once.
 async function change(method, path, body, condition) {
+  if (unsettled.open && ![sender, 'anonymous'].includes(reader())) {
+    throw new Error(`Your earlier try as ${sender} ${DOUBT}. To repeat it, sign in as ${sender} again; or see whether it did, and reload the page`);
+  }
+  if (!unsettled.open) sender = reader();
   const text = JSON.stringify([path, body]);
   if (unsettled.text !== text) unsettled = {...unsettled, text, condition, key: crypto.getRandomValues(new Uint32Array(4)).join('-')};
   const {status, said} = await ask(method, path, body, {'Idempotency-Key': unsettled.key, ...unsettled.condition});
@@ -337,6 +345,7 @@ async function newVersion() {
     const {file, missing} = isOnnx() ? await inspect() : {};
     if (missing) throw new Error(`${file.name} keeps weights in ${missing}; choose both files${missing.includes('/') ? ' with althing version register, since a browser sends no folders' : ''}`);
     const [examples] = form.elements.examples.files;
+    if (examples && [...form.elements.files.files].some(each => each.name === EXAMPLES)) throw new Error(`The examples are stored as ${EXAMPLES}, and one of the model's files has that name; choose it only once`);
     if (examples) await requireExamples(examples);
     await requireSameModel();
     // a bad or taken name is refused before a long upload; after an unsettled try, that try may have taken it
@@ -349,7 +358,7 @@ async function newVersion() {
     try {
       const artifacts = [];
       for (const each of form.elements.files.files) artifacts.push(await store(each, each.name, field('format')));
-      if (examples) artifacts.push(await store(examples, 'reference-answers.json', 'json'));
+      if (examples) artifacts.push(await store(examples, EXAMPLES, 'json'));
       await requireSameModel();
       await requireFit(body.ioSchema);
       await change('POST', `/v1/models/${model}/versions`, {...body, artifacts});
@@ -448,7 +457,8 @@ function newFreeze() {
   onSubmit(async () => {
     const boxes = [...form.querySelectorAll('[name=region]')];
     const regions = boxes.filter(box => box.checked).map(box => box.value);
-    const models = items('models');
+    // with a blank before it, the star of "fraud *" must not stand for all models
+    const models = field('models').split(',').map(name => name.trim()).filter(name => name);
     // the node takes an empty list for all
     if (!regions.length) throw new Error('Choose at least one region');
     if (field('models') && !models.length) throw new Error('Name the models, or leave the field empty');

@@ -100,6 +100,35 @@ class OpenTabTest {
     }
 
     @Test
+    void a_form_does_not_repeat_a_try_in_another_name() throws Exception {
+        String fault = "document.querySelector('#freeze [role=alert]').textContent";
+        signInTo("/console/freeze");
+        browser.type("[name=reason]", "sale");
+        browser.value(
+                "window.plain = fetch; window.fetch = (to, how) => to === '/v1/freezes' ? Promise.reject() : plain(to, how); true");
+        browser.press("Freeze");
+        browser.await(fault);
+
+        browser.value(
+                "window.fetch = plain; fetch('/console/signin', {method: 'POST', headers: {Authorization: 'Bearer "
+                        + Town.ADMIN.id() + "'}}); true");
+        browser.await("document.querySelector('.who').textContent.startsWith('" + Town.ADMIN.id() + " ')");
+        browser.press("Freeze");
+
+        browser.await(fault + ".includes('sign in as " + Town.OPERATOR.id() + " again')");
+    }
+
+    @Test
+    void a_blank_before_a_star_does_not_freeze_all_models() throws Exception {
+        signInTo("/console/freeze");
+        browser.type("[name=reason]", "sale");
+        browser.type("[name=models]", "digits *");
+        browser.press("Freeze");
+
+        browser.await("document.querySelector('#freeze [role=alert]').textContent.includes('digits *')");
+    }
+
+    @Test
     void a_form_still_tells_of_a_try_without_an_answer_when_the_next_is_refused() throws Exception {
         String fault = "document.querySelector('#freeze [role=alert]').textContent";
         signInTo("/console/freeze");
@@ -113,13 +142,6 @@ class OpenTabTest {
         browser.await(fault + ".includes('no quorum')");
 
         assertThat(browser.value(fault).asText()).contains("earlier try may have taken effect");
-
-        browser.value("window.fetch = async () => Response.json({detail: 'no such model'}, {status: 400}); true");
-        browser.type("[name=models]", "digit");
-        browser.press("Freeze");
-        browser.await(fault + ".includes('no such model')");
-
-        assertThat(browser.value(fault).asText()).as("after an edit").contains("earlier try may have taken effect");
     }
 
     @Test

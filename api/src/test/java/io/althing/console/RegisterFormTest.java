@@ -139,6 +139,8 @@ class RegisterFormTest {
                 Files.setLastModifiedTime(Files.writeString(file, good), FileTime.fromMillis(1_000_000));
                 assertThat(tried(browser)).contains(file.getFileName() + " cannot be read", "Choose it again");
             }
+            browser.choose("[name=files]", Files.writeString(data.resolve("reference-answers.json"), good));
+            assertThat(tried(browser)).contains("choose it only once");
         }
     }
 
