@@ -1,14 +1,18 @@
 package io.althing.agent;
 
+import static io.althing.agent.World.ADMIN;
 import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
+import io.althing.registry.RolloutId;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.althing.registry.RolloutId;
 
 /** A step passes by its own users, and by how the canary does when the next one can be taken. */
 class PassedStepTest extends UsersStory {
@@ -49,6 +53,28 @@ class PassedStepTest extends UsersStory {
         assertThat(world.weight(AP)).isEqualTo(2_500);
         users.turnedAway = 0;
         world.until("promoted", () -> world.serves(AP, V2));
+    }
+
+    @Test
+    void a_result_that_came_in_a_freeze_gives_the_next_step_its_own_time() {
+        policy(steps("{setWeight: 25}, {pause: {}}, {setWeight: 50}"),
+                "interval: 1s, minSampleSize: 100, maxDuration: 20s, onInconclusive: rollback", ERRORS);
+        users.perTick = 3;
+        users.outage = 0.1;
+        RolloutId id = world.rollout(V2, AP);
+        world.until("passed", () -> world.part(id, AP).stepPassed());
+        assertThat(world.part(id, AP).promotable()).isFalse();
+        world.does(ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(200), List.of(),
+                List.of(), "weekend"));
+        world.promote(id);
+        world.passes(199_000);
+        assertThat(world.weight(AP)).isEqualTo(2_500);
+
+        users.perTick = 2;
+        world.until("half", () -> world.weight(AP) == 5_000);
+        world.passes(19_000);
+
+        assertThat(world.serves(AP, V2)).isTrue();
     }
 
     @Test

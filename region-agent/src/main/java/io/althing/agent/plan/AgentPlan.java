@@ -64,7 +64,8 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
                 .collect(Collectors.toSet());
     }
 
-    private static boolean betweenSteps(RegionView.Part part) {
+    /** Whether the step has passed, and the next one is analysed too. */
+    static boolean betweenSteps(RegionView.Part part) {
         int step = part.part().step();
         return part.part().passed() >= step && Policies.nextWeightStep(part.policy(), step).stream()
                 .anyMatch(next -> Policies.weightAt(part.policy(), next) < StepStart.FULL);
@@ -72,8 +73,11 @@ public record AgentPlan(List<AgentAction> actions, Map<String, RuntimeException>
 
     private static boolean halted(RegionView view, Rollout rollout) {
         boolean goes = rollout.state() == Rollout.State.RUNNING || rollout.state() == Rollout.State.MONITORING;
-        return !goes || view.rollbackVotes().stream()
-                .anyMatch(vote -> vote.rollbackVote().rollout().equals(rollout.id()));
+        return !goes || votedOn(view, rollout);
+    }
+
+    static boolean votedOn(RegionView view, Rollout rollout) {
+        return view.rollbackVotes().stream().anyMatch(vote -> vote.rollbackVote().rollout().equals(rollout.id()));
     }
 
     /**

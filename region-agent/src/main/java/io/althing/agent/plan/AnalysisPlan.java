@@ -78,7 +78,7 @@ final class AnalysisPlan {
                         : List.of();
     }
 
-    /** No pass is reported while the rollout is held up: it would be old when it is used. */
+    /** No pass is reported while the rollout is held up: it would be old when it is used. A result that allows no step by itself is. */
     private static List<AgentAction> passed(AgentPlan.Situation now, RegionView.Part part, AnalysisState state) {
         boolean promotable = state.result() == AnalysisState.AnalysisResult.PROMOTE;
         boolean news = part.part().passed() < part.part().step() || (promotable && !part.part().promotable());
@@ -89,7 +89,10 @@ final class AnalysisPlan {
         boolean seen = (let && !blind) || convinces(part, state);
         RegionEvidence evidence = now.team().after(part.part().lastCheck(), state.evidence());
         boolean later = evidence.check() > part.part().lastCheck();
-        if (!news || !sound || !seen || !later || !paused(now, part, state) || now.held(part.rollout())
+        boolean held = AgentPlan.betweenSteps(part)
+                ? AgentPlan.votedOn(now.view(), part.rollout())
+                : now.held(part.rollout());
+        if (!news || !sound || !seen || !later || !paused(now, part, state) || held
                 || FindingPlan.untold(part, state)) {
             return List.of();
         }
