@@ -285,11 +285,16 @@ final class RolloutCommands {
                 JsonNodes.object().put("meaning", "reject").put("comment", comment), Optional.empty());
     }
 
-    @Command(description = "Stop a rollout where it is.")
+    @Command(description = "Let a rollout take no further step. Users keep their versions, and a step that was ordered before is still carried out; to prevent that, abort.")
     int pause(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
-        return cluster.print(stop(cluster.client("operator").connectedFirst(), rollout, "pause", reason),
-                Views::rolloutHead);
+        ApiClient client = cluster.client("operator").connectedFirst();
+        JsonNode paused = stop(client, rollout, "pause", reason);
+        int exit = cluster.print(paused, Views::rolloutHead);
+        RolloutShares.read(client, JsonNodes.object().set("rollout", paused)).ordered()
+                .forEach(step -> cluster
+                        .progress("warning: " + step + "; to prevent that: althing rollout abort " + rollout));
+        return exit;
     }
 
     @Command(description = "Let a paused rollout go on. An analysis that ran out of time goes on measuring.")

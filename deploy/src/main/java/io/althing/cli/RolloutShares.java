@@ -8,6 +8,7 @@ import io.althing.client.UserError;
 import io.althing.registry.BasisPoints;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What users get of a rollout's version. The weight of a region's part does not tell: it counts copies of requests, and is 0 as soon as a rollback begins.
@@ -52,6 +53,20 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
         return targets.stream().filter(target -> Views.text(target, "region").equals(region))
                 .anyMatch(target -> (isVersion(target.path("stable")) && !displaces(target.path("canary")))
                         || Views.text(target.path("canary"), "rollout").equals(id));
+    }
+
+    /** A sentence for each step that a region was given and has not confirmed. */
+    List<String> ordered() {
+        return targets.stream().filter(target -> !target.path("confirmed").asBoolean()).flatMap(target -> {
+            JsonNode canary = target.path("canary");
+            boolean step = canary.path("rollout").equals(rollout.path("id"));
+            boolean last = isVersion(target.path("stable")) && !isVersion(target.path("actual").path("stable"));
+            String share = step ? Views.upTo(target) + Views.percent(canary.path("weightBasisPoints").asInt()) : "all";
+            return Stream
+                    .of(Views.text(target, "region") + " has not confirmed its latest step, and still carries it out: "
+                            + Views.text(rollout, "version") + " gets " + share + " of its users")
+                    .filter(words -> (step && !canary.path("mirrored").asBoolean()) || last);
+        }).toList();
     }
 
     /** The rollout that has the version as its canary in all these regions. */

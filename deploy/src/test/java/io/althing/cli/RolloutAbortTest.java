@@ -81,6 +81,20 @@ class RolloutAbortTest {
     }
 
     @Test
+    void a_pause_names_the_steps_that_are_still_carried_out() {
+        us.answer("POST /v1/rollouts/" + ID + "/pause", 200, ROLLOUT);
+        String canary = "\"canary\": {\"version\": \"v2\", \"rollout\": \"" + ID + "\", \"weightBasisPoints\": 2500}";
+
+        assertThat(said("pause", """
+                {"region": "ap-south", "stable": "v1", "confirmed": false, %1$s},
+                {"region": "eu-west", "stable": "v2", "confirmed": false, "actual": {"stable": "v1"}},
+                {"region": "sa-east", "stable": "v1", "confirmed": true, %1$s}""".formatted(canary)))
+                .containsSubsequence("ap-south has not", "v2 gets 25 % of", "eu-west has not", "v2 gets all of",
+                        "althing rollout abort")
+                .doesNotContain("sa-east");
+    }
+
+    @Test
     void a_version_without_users_is_not_said_to_serve() {
         assertThat(said("abort", """
                 {"region": "ap-south", "stable": "v1", "confirmed": true,
