@@ -46,7 +46,8 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Cal
     if others:
         raise RolloutFailed(
             f"the rollout succeeded, but {rollout.model} {rollout.version} is no longer served in {', '.join(others)};"
-            f" `althing model history {rollout.model}` shows why",
+            f" `althing rollout postmortem {rollout.id}` shows a rollback or stop,"
+            f" and `althing model history {rollout.model}` what served since",
             rollout,
         )
     return True

@@ -190,7 +190,7 @@ final class RolloutCommands {
                 String model = Views.text(json.path("rollout"), "model");
                 out.println(model + " " + Views.text(json.path("rollout"), "version")
                         + " has since been rolled back, stopped or replaced in " + String.join(", ", left)
-                        + "; `althing model history " + model + "` shows why");
+                        + RolloutResult.whereToLook(Views.text(json.path("rollout"), "id"), model));
             }
             out.println("revision " + Views.text(json.path("rollout"), "revision"));
             out.flush();

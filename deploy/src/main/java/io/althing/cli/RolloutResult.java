@@ -48,7 +48,13 @@ final class RolloutResult {
                 + Views.text(whole.path("rollout"), "version")
                 + served.returningBy(others).map(later -> " is not the stable version" + where
                         + "; a later rollout brings it back: althing rollout watch " + later)
-                        .orElse(" is no longer served" + where + "; `althing model history " + model + "` shows why"));
+                        .orElse(" is no longer served" + where + whereToLook(id, model)));
+    }
+
+    /** The end of a sentence that says that the rollout's version has left a region. */
+    static String whereToLook(String rollout, String model) {
+        return "; `althing rollout postmortem " + rollout + "` shows a rollback or stop, and `althing model history "
+                + model + "` what served since";
     }
 
     /** The regions that have yet to confirm the version of a rollout that has succeeded: the next one ends a monitoring without them. */

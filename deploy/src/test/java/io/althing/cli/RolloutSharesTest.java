@@ -66,7 +66,7 @@ class RolloutSharesTest {
     @Test
     void a_region_that_has_left_the_version_since_its_promotion_is_named() {
         assertThat(shown(PROMOTED, "'confirmed': true")).contains(
-                "m v2 has since been rolled back, stopped or replaced in us-east; `althing model history m` shows why");
+                "m v2 has since been rolled back, stopped or replaced in us-east; `althing rollout postmortem ");
     }
 
     @Test
