@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -77,15 +78,20 @@ final class FreezeCommand implements Callable<Integer> {
         int exit = cluster.print(begun,
                 (json, out) -> out
                         .println(line(json) + "\nto lift it earlier: althing unfreeze " + Views.text(json, "id")));
-        others(client, begun).forEach(other -> cluster.progress("this does not replace " + line(other)));
+        remarks(client, begun).forEach(cluster::progress);
         return exit;
     }
 
-    /** None if they cannot be read: the new freeze holds all the same. */
-    private static List<JsonNode> others(ApiClient client, JsonNode begun) {
+    /** None if the freezes cannot be read. A repeated request gets its first answer, even if somebody has lifted the freeze since. */
+    private static List<String> remarks(ApiClient client, JsonNode begun) {
         try {
-            return client.need(ApiRequest.get(PATH).briefly()).json().path("items").valueStream()
-                    .filter(other -> !other.path("id").equals(begun.path("id"))).toList();
+            Map<Boolean, List<JsonNode>> own = client.need(ApiRequest.get(PATH + "?consistency=linearizable").briefly())
+                    .json().path("items").valueStream()
+                    .collect(Collectors.partitioningBy(each -> each.path("id").equals(begun.path("id"))));
+            return own.get(true).isEmpty()
+                    ? List.of(
+                            "warning: this freeze has ended already, or somebody has lifted it; see `althing freeze --list`")
+                    : own.get(false).stream().map(other -> "this does not replace " + line(other)).toList();
         } catch (UserError unread) {
             return List.of();
         }

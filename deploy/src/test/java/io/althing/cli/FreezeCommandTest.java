@@ -44,6 +44,13 @@ class FreezeCommandTest {
     }
 
     @Test
+    void a_freeze_that_was_lifted_before_its_answer_came_gets_a_warning() {
+        region.answer("POST /v1/freezes", 201, FREEZE).answer("GET /v1/freezes?consistency=linearizable", 200, list());
+        run("freeze", "--until=3d", "--reason=sale");
+        assertThat(told.toString()).contains("somebody has lifted it");
+    }
+
+    @Test
     void an_empty_list_of_models_does_not_mean_all() {
         assertThat(run("freeze", "--until=3d", "--reason=sale", "--models=,")).isEqualTo(2);
         assertThat(run("unfreeze", "--models=")).isEqualTo(2);
@@ -193,7 +200,7 @@ class FreezeCommandTest {
 
     @Test
     void a_second_freeze_says_that_the_first_still_holds() {
-        region.answer("POST /v1/freezes", 201, FREEZE).answer("GET /v1/freezes", 200,
+        region.answer("POST /v1/freezes", 201, FREEZE).answer("GET /v1/freezes?consistency=linearizable", 200,
                 list(FREEZE, FREEZE.replace(ID, "FIRST")));
         assertThat(run("freeze", "--until=3d", "--reason=sale")).isZero();
         assertThat(told.toString()).containsOnlyOnce("does not replace").contains("does not replace freeze FIRST");
