@@ -83,6 +83,14 @@ class LogsCommandTest extends AlthingSetUp {
     }
 
     @Test
+    void a_nested_exception_is_an_error_too() throws IOException {
+        append("us-east/node", line(1, "WARN", "refused\nio.netty.Channel$ConnectException: no"));
+
+        assertThat(JsonNodes.mapper().readTree(logs("-o", "json").getFirst()).path("error").asText())
+                .startsWith("io.netty");
+    }
+
+    @Test
     void an_exception_that_was_pasted_into_a_reason_stays_in_the_message() throws IOException {
         append("us-east/node", line(1, "INFO", "paused: tests fail\n  requests.HTTPError: 500\n  \task ann"));
         JsonNode entry = JsonNodes.mapper().readTree(logs("-o", "json").getFirst());
