@@ -69,10 +69,11 @@ public final class CanaryAnalysis {
     /** Starts a step. Observations of a check not yet closed are dropped: close it first. */
     public void beginStep(StepStart start) {
         startedAt = startedAt.or(() -> Optional.of(start.at()));
+        long ahead = start.step() == step ? 0 : EProcess.atNewStep(checks);
         step = start.step();
         weight = start.weight();
         ratio.newStep(start.routed() / (double) StepStart.FULL);
-        metrics.values().forEach(MetricProcess::newStep);
+        metrics.values().forEach(metric -> metric.newStep(ahead));
     }
 
     /**

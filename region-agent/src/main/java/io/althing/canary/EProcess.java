@@ -15,6 +15,9 @@ final class EProcess {
 
     private static final double HELD_BACK = 1.0 / 3;
 
+    /** Four hours at the usual interval; a step that waits, as in a freeze, takes many more. */
+    private static final long MANY_CHECKS = 500;
+
     private final Onset onset;
     private final double[] logStake;
     private long checks;
@@ -23,6 +26,14 @@ final class EProcess {
         this.onset = onset;
         this.logStake = new double[components];
         Arrays.fill(logStake, Double.NEGATIVE_INFINITY);
+    }
+
+    /**
+     * How many checks' money enters in addition with a step's first check. After many checks next to none enters, and harm often begins with a
+     * larger share, so such a step takes a part of the cash at once.
+     */
+    static long atNewStep(long checksSoFar) {
+        return checksSoFar > MANY_CHECKS ? checksSoFar / 2 : 0;
     }
 
     /**

@@ -33,7 +33,7 @@ final class MetricProcess {
     private final long[] openReturned = new long[Arm.values().length];
     private final long[] stepReturned = new long[Arm.values().length];
     private long generation;
-    /** Checks that were joined with one on which nothing was bet. */
+    /** Checks whose money enters with the next bet: those that were joined with one on which nothing was bet, or those that a step takes ahead. */
     private long unbet;
     private boolean shifting;
     private OptionalDouble ceiling = OptionalDouble.empty();
@@ -243,7 +243,9 @@ final class MetricProcess {
         return declared > 0 && declared < 1 && agrees ? declared : counted;
     }
 
-    void newStep() {
+    /** @param ahead as {@link EProcess#atNewStep} */
+    void newStep(long ahead) {
+        unbet = Math.max(unbet, ahead);
         open.clear();
         step.clear();
         Arrays.fill(openReturned, 0);

@@ -58,6 +58,25 @@ class CanaryAnalysisTest {
     }
 
     @Test
+    void harm_that_begins_with_a_step_is_proven_sooner_than_harm_deep_in_a_long_wait() {
+        assertThat(checksToProveAfterAWeekend(2)).isLessThan(checksToProveAfterAWeekend(1));
+    }
+
+    private static int checksToProveAfterAWeekend(int step) {
+        CanaryAnalysis analysis = begun(errorAndAccuracy());
+        for (int check = -7_000;; check++) {
+            if (check == 0) {
+                analysis.beginStep(new StepStart(step, 500, START));
+            }
+            analysis.record(
+                    new MetricCounts("error_rate", ArmCounts.rate(100, check < 0 ? 1 : 3), ArmCounts.rate(1900, 19)));
+            if (analysis.closeCheck(START).verdict() instanceof Verdict.Rollback || check == 1_000) {
+                return check;
+            }
+        }
+    }
+
+    @Test
     void too_few_samples_in_the_step_hold_a_promotion_back() {
         CanaryAnalysis analysis = begun(errorAndAccuracy());
         checks(analysis, 150, 0.01, 0.9);
