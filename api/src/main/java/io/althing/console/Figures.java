@@ -105,7 +105,8 @@ public record Figures(String region, String verdict, String reason, List<String>
                 !metric.path("mode").asText().equals("dry-run"))));
         return new Figures(region,
                 agent.withoutCanary(analysis.path("model").asText())
-                        .orElse(analysis.path("verdict").asText().replace('-', ' ')),
+                        .orElse(analysis.path("verdict").asText().replaceFirst("^none$", "not checked yet").replace('-',
+                                ' ')),
                 analysis.path("reason").asText(),
                 analysis.path("signals").propertyStream()
                         .map(signal -> signal.getKey().replace('-', ' ') + ": " + signal.getValue().asText()).toList(),

@@ -84,7 +84,7 @@ function replace(fresh) {
     if (value !== input.value && (!input.options || [...input.options].some(option => option.value === value))) input.value = value;
   }
   if (focused.isConnected) return;
-  const successor = [...content.querySelectorAll('[id], a, button, input, select')].filter(each => identity(each) === identity(focused))
+  const successor = [...content.querySelectorAll('[id], a, button, input, select, summary')].filter(each => identity(each) === identity(focused))
     .sort((one, other) => Math.abs(one.getBoundingClientRect().top - top) - Math.abs(other.getBoundingClientRect().top - top))[0];
   successor?.focus({preventScroll: true});
   if (focused.type === 'text') successor?.setSelectionRange?.(focused.selectionStart, focused.selectionEnd);

@@ -52,6 +52,11 @@ class OpenTabTest {
 
         assertThat(browser.value("[...document.querySelectorAll('details')].map(each => each.open).join()").asText())
                 .matches("true(,false)+");
+
+        browser.value(
+                "document.querySelector('summary').focus(); document.querySelector('#content').append('outdated')");
+        browser.await("!document.querySelector('#content').textContent.endsWith('outdated')");
+        assertThat(browser.value("document.activeElement.tagName").asText()).isEqualTo("SUMMARY");
     }
 
     @Test
