@@ -102,6 +102,10 @@ final class VersionCommands {
             } else {
                 RegisteredModel.filesIn(file).forEach((name, part) -> files.put(name, ArtifactFile.of(part)));
             }
+            if (examples.isPresent() && file.endsWith(Examples.NAME)) {
+                throw UserError
+                        .usage("the examples are stored as " + Examples.NAME + "; give the model's file another name");
+            }
             profile.map(VersionCommands::checked)
                     .ifPresent(training -> files.put(ReferenceBlob.NAME, ArtifactFile.of(training)));
             examples.ifPresent(answers -> files.put(Examples.NAME, ArtifactFile.of(answers)));
