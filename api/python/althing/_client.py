@@ -189,24 +189,33 @@ class Client:
         """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
         body = _given(model=_name(model), version=_version(model, version), regions=_regions(regions), reason=reason)
         started = self._api.post("/v1/rollouts", body, key)
-        with contextlib.suppress(AlthingError):
-            for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
-                _warn_of_change(words, stacklevel=2)
+        for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
+            _warn_of_change(words, stacklevel=2)
         return rollout_of(started)
 
     def _doubts(self, started: Json, *, overrides: bool, everywhere: bool) -> Iterator[str]:
         """The rollout is requested, so these reads must not keep its id from the caller."""
+        model, version, unread = started["model"], started["version"], []
+
+        def read(path: str, what: str) -> Json:
+            try:
+                return self._api.get(path, patient=False)
+            except AlthingError:
+                unread.append(what)
+                return {}
+
         if overrides and started["state"] in ("awaiting-approval", "running"):
-            model, version = started["model"], started["version"]
-            if why := self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(version)}", patient=False).get("quarantine"):
+            if why := read(f"/v1/models/{_segment(model)}/versions/{_segment(version)}", "overrides a quarantine").get("quarantine"):
                 yield f"{model} {version} is quarantined ({why!r}), and your reason overrides that"
         if everywhere:
-            for each in self._api.get("/v1/regions", patient=False)["items"]:
+            for each in read("/v1/regions", "leaves a region out").get("items", []):
                 if (each.get("absent") or each.get("paused")) and each["region"] not in started["scope"]:
                     yield f"{each['region']} is absent or on hold, so rollout {started['id']} leaves it out"
         if started["state"] == "running":
-            waits = self._api.get(f"/v1/rollouts/{started['id']}", patient=False)["waits"].values()
+            waits = read(f"/v1/rollouts/{started['id']}", "is frozen").get("waits", {}).values()
             yield from sorted({printable(wait["detail"]) for wait in waits if wait["rule"] == "frozen"})
+        if unread:
+            yield f"it could not be read whether the rollout {' or '.join(unread)}; to see that: althing rollout show {started['id']}"
 
     def rollout(self, rollout: Rollout | str) -> Rollout:
         """A rollout as it is now, with what each region waits for."""

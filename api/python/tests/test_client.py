@@ -383,6 +383,15 @@ class ClientTest(unittest.TestCase):
             self.client.start_rollout(self.model, "v1", regions=[US["region"]], reason="weekly")
         self.client.rollback(self.model, "v1", reason="leaks")
 
+        def unanswered(path, **how):
+            raise althing.Unavailable("no answer")
+
+        client = self.client_of(US["api"])
+        client._api.get = unanswered
+        with self.assertWarnsRegex(UserWarning, "not be read whether the rollout overrides a quarantine"):
+            client.start_rollout(self.model, "v1", regions=[US["region"]], reason="weekly")
+        self.client.rollback(self.model, "v1", reason="leaks")
+
     def test_labels_may_be_a_table_that_gives_its_rows_as_polars_does(self):
         table = SimpleNamespace(columns=["requestId", "label"], to_dicts=lambda: [{"requestId": "r-1", "label": 1}])
         self.assertEqual(1, self.client.send_labels(self.model, table, to=US["region"])["unknown"])

@@ -13,7 +13,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -85,13 +84,14 @@ final class FreezeCommand implements Callable<Integer> {
     /** None if the freezes cannot be read. A repeated request gets its first answer, even if somebody has lifted the freeze since. */
     private static List<String> remarks(ApiClient client, JsonNode begun) {
         try {
-            Map<Boolean, List<JsonNode>> own = client.need(ApiRequest.get(PATH + "?consistency=linearizable").briefly())
-                    .json().path("items").valueStream()
-                    .collect(Collectors.partitioningBy(each -> each.path("id").equals(begun.path("id"))));
-            return own.get(true).isEmpty()
-                    ? List.of(
-                            "warning: this freeze has ended already, or somebody has lifted it; see `althing freeze --list`")
-                    : own.get(false).stream().map(other -> "this does not replace " + line(other)).toList();
+            JsonNode all = client.need(ApiRequest.get(PATH + "?consistency=linearizable").briefly()).json()
+                    .path("items");
+            List<String> others = all.valueStream().filter(other -> !other.path("id").equals(begun.path("id")))
+                    .map(other -> "this does not replace " + line(other)).toList();
+            return others.size() < all.size()
+                    ? others
+                    : List.of(
+                            "warning: this freeze has ended already, or somebody has lifted it; see `althing freeze --list`");
         } catch (UserError unread) {
             return List.of();
         }

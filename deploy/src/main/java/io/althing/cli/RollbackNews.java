@@ -197,7 +197,7 @@ final class RollbackNews {
     private void printQuarantined(Stream<JsonNode> targets, PrintWriter out) {
         targets.map(target -> Views.text(target, "stable")).filter(version -> !version.isEmpty()).distinct()
                 .forEach(
-                        version -> QuarantineWarning.why(client, model, version)
+                        version -> QuarantineWarning.why(client, model, version, out::println)
                                 .ifPresent(why -> out.println("warning: users get " + model + " " + version
                                         + ", which is quarantined (" + why + "). To see where: althing model show "
                                         + model)));

@@ -159,8 +159,13 @@ final class RolloutCommands {
                     .map(wait -> "warning: " + Views.text(wait, "detail"))
                     .distinct().forEach(cluster::progress);
         } catch (UserError unanswered) {
-            // the change is made, and `rollout show` names the freeze
+            cluster.progress(unread("what the rollout waits for", Views.text(rollout, "id")));
         }
+    }
+
+    /** The change is made all the same. */
+    private static String unread(String what, String rollout) {
+        return "warning: it could not be read " + what + "; to see that: althing rollout show " + rollout;
     }
 
     private static void warnOfLaterFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
@@ -291,9 +296,15 @@ final class RolloutCommands {
         ApiClient client = cluster.client("operator").connectedFirst();
         JsonNode paused = stop(client, rollout, "pause", reason);
         int exit = cluster.print(paused, Views::rolloutHead);
-        RolloutShares.read(client, JsonNodes.object().set("rollout", paused)).ordered()
-                .forEach(step -> cluster
-                        .progress("warning: " + step + "; to prevent that: althing rollout abort " + rollout));
+        try {
+            new RolloutShares(paused, RolloutShares.targets(client, JsonNodes.object().set("rollout", paused)))
+                    .ordered().forEach(
+                            step -> cluster.progress(
+                                    "warning: " + step + "; to prevent that: althing rollout abort " + rollout));
+        } catch (UserError unanswered) {
+            cluster.progress("warning: it could not be read whether a region still carries out a step that was ordered"
+                    + " before; `althing region list` shows what is not confirmed");
+        }
         return exit;
     }
 

@@ -95,6 +95,19 @@ class RolloutAbortTest {
     }
 
     @Test
+    void a_read_that_fails_after_a_change_does_not_pass_for_nothing_to_warn_of() {
+        String running = ROLLOUT.replace("aborted", "running");
+        us.answer("POST /v1/rollouts/" + ID + "/pause", 200, ROLLOUT)
+                .answer("POST /v1/rollouts/" + ID + "/resume", 200, running)
+                .answer(SERVING, 429, "{}").answer("GET /v1/rollouts/" + ID, 429, "{}")
+                .answer("GET /v1/models/m/versions/v2?consistency=local", 429, "{}");
+
+        assertThat(run("rollout", "pause", ID)).contains("not be read whether a region still carries out a step");
+        assertThat(run("rollout", "resume", ID, "--revision=3")).contains("not be read whether m v2 is quarantined",
+                "not be read what the rollout waits for");
+    }
+
+    @Test
     void a_version_without_users_is_not_said_to_serve() {
         assertThat(said("abort", """
                 {"region": "ap-south", "stable": "v1", "confirmed": true,
