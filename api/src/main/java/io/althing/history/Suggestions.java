@@ -11,6 +11,9 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import java.time.Duration;
+import io.althing.registry.rules.Policies;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +116,7 @@ final class Suggestions {
                 .filter(step -> step.region().equals(vote.region()) && step.step() == smaller.step())
                 .reduce((before, last) -> last);
         long users = users(vote.evidence());
-        return users == 0
+        return users == 0 || waited(smaller, steps.getLast())
                 ? Optional.empty()
                 : passed.map(step -> new Suggestion(
                         vote.region() + " found harm only at " + Words.share(steps.getLast().weightBasisPoints())
@@ -125,6 +128,20 @@ final class Suggestions {
                                 + (users > PolicyRanges.MIN_SAMPLE_SIZE.most()
                                         ? ""
                                         : ", or with spec.analysis.minSampleSize: " + users)));
+    }
+
+    /** Whether the step lasted longer than its policy explains, as in a freeze. Staying longer there would not have helped then. */
+    private boolean waited(Event.RegionAdvanced step, Event.RegionAdvanced next) {
+        return Optional.ofNullable(rows.policies().get(step.region()))
+                .filter(policy -> Duration.between(time(step), time(next))
+                        .toMillis() > policy.analysis().maxDurationMillis()
+                                + Policies.pauseAfter(policy, step.step()))
+                .isPresent();
+    }
+
+    private Instant time(Event.RegionAdvanced step) {
+        return story.stream().filter(entry -> entry.events(Event.RegionAdvanced.class).anyMatch(step::equals))
+                .findFirst().orElseThrow().time();
     }
 
     /** A region may find harm while it is given its next step, and then never takes that. */

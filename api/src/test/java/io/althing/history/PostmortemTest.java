@@ -20,6 +20,7 @@ import io.althing.registry.Town;
 import io.althing.registry.Vote;
 import io.althing.registry.evidence.LogWealth;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -27,16 +28,18 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PostmortemTest {
     private final Town town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)), g -> g);
     private final List<LogEntry> story = new ArrayList<>();
+    private Instant now = Town.NOON;
 
     private void recordAs(Actor actor) {
         Sha256 none = Sha256.of("");
         Town.WITNESS.set((command, events) -> story.add(new LogEntry(story.size(), new AuditEntryCodec.Entry(
-                new Applied(story.size(), Town.NOON, Town.NOON), "", actor, "", events, List.of(), none, none))));
+                new Applied(story.size(), now, now), "", actor, "", events, List.of(), none, none))));
     }
 
     @AfterEach
@@ -74,13 +77,15 @@ class PostmortemTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void harm_is_told_as_found_at_a_later_share_only_if_the_region_confirmed_that_share(boolean confirmed) {
+    @CsvSource({"false, 2000, 0", "true, 2000, 1", "true, 90000, 0"})
+    void a_longer_stay_is_advised_only_if_the_later_share_was_confirmed_and_the_step_before_did_not_wait(
+            boolean confirmed, long millis, int advice) {
         recordAs(Town.CONTROLLER);
         RolloutId rollout = town.rollout(Town.V2);
         town.advance(rollout, Town.AP);
         town.confirmAll();
         town.passes(2_000);
+        now = now.plusMillis(millis);
         town.passed(rollout, Town.AP, true);
         town.advance(rollout, Town.AP);
         if (confirmed) {
@@ -88,7 +93,7 @@ class PostmortemTest {
         }
         town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), rollout, Town.AP));
         assertThat(postmortem(rollout, List.of()).suggestions())
-                .filteredOn(told -> told.fact().contains("found harm only at 25 %")).hasSize(confirmed ? 1 : 0);
+                .filteredOn(told -> told.fact().contains("found harm only at 25 %")).hasSize(advice);
     }
 
     @Test
