@@ -43,6 +43,10 @@ async function change(method, path, body, condition) {
   }
   if (!unsettled.open) sender = reader();
   const text = JSON.stringify([path, body]);
+  if (method === 'POST' && unsettled.open && ![unsettled.text, unsettled.questioned].includes(text)) {
+    unsettled.questioned = text;
+    throw new Error(`Your earlier try ${DOUBT}, and this other request would not replace that one. ${AGAIN} to send it all the same`);
+  }
   if (unsettled.text !== text) unsettled = {...unsettled, text, condition, key: crypto.getRandomValues(new Uint32Array(4)).join('-')};
   const {status, said} = await ask(method, path, body, {'Idempotency-Key': unsettled.key, ...unsettled.condition});
   // a proxy's login page comes with 200, too
@@ -466,9 +470,6 @@ function newFreeze() {
     const all = form.dataset.everywhere === 'true' && regions.length === boxes.length;
     const body = {until: new Date(until.value).toISOString(), reason: field('reason'), regions: all ? [] : regions, models};
     const repeated = unsettled.open;
-    if (repeated && unsettled.text !== JSON.stringify(['/v1/freezes', body])) {
-      throw new Error(`Your earlier try ${DOUBT}, and this freeze would not replace that one. The overview shows all freezes; to begin another, reload the page`);
-    }
     const {id} = await change('POST', '/v1/freezes', body);
     if (repeated && (await ask('GET', '/v1/freezes')).said?.items?.every(freeze => freeze.id !== id)) {
       throw new Error(`Your earlier try began a freeze, and somebody has lifted it since. ${AGAIN} to begin another`);
@@ -572,12 +573,13 @@ function editPolicy() {
     if (event.detail > 1) return;
     // the text must be savable without a node, too
     const current = check().then(said => cutOff() ? {...said, proposed: null, why: 'This node is cut off from the others'} : said);
-    const {proposed = '', typed, why} = await Promise.race([current, new Promise((_, late) => setTimeout(late, 3000))]).catch(error => ({proposed: null, why: error?.message.split('. ')[0]}));
+    const {proposed = '', typed, why, faults} = await Promise.race([current, new Promise((_, late) => setTimeout(late, 3000))]).catch(error => ({proposed: null, why: error?.message.split('. ')[0]}));
     const unseen = proposed !== draft.base && proposed !== warned;
     warned = proposed;
     const news = proposed === null ? `${why ?? 'This node does not answer'}, so another file may have been proposed unnoticed` : CHANGED;
     fault.textContent = unseen ? `${news}, and your text may undo it. To download yours all the same, press the button once more` : '';
     if (unseen) return;
+    if (faults?.length) fault.textContent = `The saved file has a fault, and no region will use it: ${faults[0].words}`;
     draft.downloaded = typed;
     keep();
     Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();
