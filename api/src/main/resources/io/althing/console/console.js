@@ -232,8 +232,8 @@ function ask(button, reason = '') {
 const servedButtons = (page = content) => [...page.querySelectorAll('td .stop[data-post$="/rollback"]:not([data-beyond])')];
 
 // The button for a version of which a refusal says that it is rolled back, but not quarantined.
-function quarantineButtons(refusal) {
-  return [...content.querySelectorAll('td button[data-post$="/rollback"]:not(.stop)')]
+function quarantineButtons(refusal, page = content) {
+  return [...page.querySelectorAll('td button[data-post$="/rollback"]:not(.stop)')]
     .filter(button => refusal.includes(` ${JSON.parse(button.dataset.body).version} is already rolled back or stopped`));
 }
 
@@ -488,7 +488,7 @@ async function send() {
 
 // The node takes back no second version unless it is named. Asking anew empties the reason, so pressing twice does not name it either.
 function offerServed(refusal, page) {
-  const [quarantine] = quarantineButtons(refusal);
+  const [quarantine] = quarantineButtons(refusal, page?.querySelector('#ask') ? page : content);
   if (quarantine) {
     ask(quarantine);
     dialog.querySelector('#ask-fault').textContent = refusal.replace(/\. To quarantine it: .*/,
@@ -675,6 +675,7 @@ function failure(answer, said, unsettled) {
   }
   const detail = said?.detail?.replace(/(?<=until )[\d-]{10}T[\d:.]+Z/g, time => Date.parse(time) ? when(new Date(time)) : time);
   const words = REFUSALS[answer.status] ?? detail ?? `The node answers ${answer.status}`;
+  if (said?.rule === 'not-awaiting-approval' && !unsettled) return `It is too late to approve or reject: ${words}. If the rollout has begun, only an operator's "Abort" stops it`;
   const advice = answer.status >= 500 ? '. If it cannot wait, open the console of another region' : '';
   return (unsettled ? `Your earlier try ${doubt}. This one was refused: ` : '') + words + advice;
 }

@@ -2,6 +2,8 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Command;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import java.util.List;
@@ -45,6 +47,22 @@ class StaleDialogTest extends RollbackDialogSetUp {
         confirmUntil(ANSWERED + " || ask.innerText.includes('is rolled back')");
 
         assertThat(browser.text()).contains("By now this takes back v3, not v2");
+    }
+
+    @Test
+    void a_version_that_a_colleague_aborted_behind_the_dialog_can_be_quarantined_there() throws Exception {
+        Moves.register(region, Town.V3);
+        var id = new RolloutId(Moves.rollOut(region, Town.V3, "[\"eu-west\"]", Town.EU, 0).replaceFirst(".*/", ""));
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        region.propose(Town.OPERATOR, new Command.AbortRollout(id, "slow"));
+        Moves.confirm(region, Town.EU);
+        browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000); true");
+
+        confirmUntil("document.querySelector('#ask-ok').textContent === 'Quarantine'");
+        browser.type("#ask-words", "harm");
+        confirmUntil("document.body.innerText.includes('quarantined') && !" + FAULT);
+
+        assertThat(region.as(Town.OPERATOR).get("/v1/models/digits/versions/v3").body()).contains("harm");
     }
 
     @Test

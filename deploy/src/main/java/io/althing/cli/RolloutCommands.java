@@ -361,6 +361,11 @@ final class RolloutCommands {
                 warnOfFreeze(cluster, client, changed);
                 return exit;
             } catch (ApiProblemException e) {
+                if (e.problem().rule().equals("not-awaiting-approval")) {
+                    throw e.saying(
+                            e.problem().detail() + ", so it is too late to approve or reject it. If it has begun,"
+                                    + " an operator can stop it: althing rollout abort " + rollout);
+                }
                 if (!e.problem().type().equals("stale-revision")) {
                     throw e;
                 }

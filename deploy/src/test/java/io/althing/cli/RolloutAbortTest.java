@@ -108,6 +108,16 @@ class RolloutAbortTest {
     }
 
     @Test
+    void a_late_rejection_names_the_abort() {
+        us.answer("POST /v1/rollouts/" + ID + "/approve", 409,
+                "{\"type\": \"not-now\", \"rule\": \"not-awaiting-approval\", \"detail\": \"it is running\"}");
+        var said = new StringWriter();
+
+        assertThat(Cli.ask(endpoints, said, "rollout", "reject", ID, "--comment=no")).isOne();
+        assertThat(said.toString()).contains("too late", "althing rollout abort " + ID);
+    }
+
+    @Test
     void a_version_without_users_is_not_said_to_serve() {
         assertThat(said("abort", """
                 {"region": "ap-south", "stable": "v1", "confirmed": true,
