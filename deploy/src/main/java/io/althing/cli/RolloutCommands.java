@@ -290,7 +290,7 @@ final class RolloutCommands {
                 JsonNodes.object().put("meaning", "reject").put("comment", comment), Optional.empty());
     }
 
-    @Command(description = "Let a rollout take no further step. Users keep their versions, and a step that was ordered before is still carried out; to prevent that, abort.")
+    @Command(description = "Let a rollout take no further step. Users keep their versions, and a step that was ordered before is still carried out; the command names such regions.")
     int pause(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
         ApiClient client = cluster.client("operator").connectedFirst();
@@ -300,7 +300,7 @@ final class RolloutCommands {
             new RolloutShares(paused, RolloutShares.targets(client, JsonNodes.object().set("rollout", paused)))
                     .ordered().forEach(
                             step -> cluster.progress(
-                                    "warning: " + step + "; to prevent that: althing rollout abort " + rollout));
+                                    "warning: " + step));
         } catch (UserError unanswered) {
             cluster.progress("warning: it could not be read whether a region still carries out a step that was ordered"
                     + " before; `althing region list` shows what is not confirmed");

@@ -64,7 +64,10 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
             String share = step ? Views.upTo(target) + Views.percent(canary.path("weightBasisPoints").asInt()) : "all";
             return Stream
                     .of(Views.text(target, "region") + " has not confirmed its latest step, and still carries it out: "
-                            + Views.text(rollout, "version") + " gets " + share + " of its users")
+                            + Views.text(rollout, "version") + " gets " + share
+                            + " of its users. To take it back there: althing rollback "
+                            + Views.text(rollout, "model") + " " + Views.text(rollout, "version") + " --regions "
+                            + Views.text(target, "region") + " --reason TEXT")
                     .filter(words -> (step && !canary.path("mirrored").asBoolean()) || last);
         }).toList();
     }

@@ -90,8 +90,8 @@ class RolloutAbortTest {
                 {"region": "eu-west", "stable": "v2", "confirmed": false, "actual": {"stable": "v1"}},
                 {"region": "sa-east", "stable": "v1", "confirmed": true, %1$s}""".formatted(canary)))
                 .containsSubsequence("ap-south has not", "v2 gets 25 % of", "eu-west has not", "v2 gets all of",
-                        "althing rollout abort")
-                .doesNotContain("sa-east");
+                        "althing rollback m v2 --regions eu-west")
+                .doesNotContain("sa-east", "rollout abort");
     }
 
     @Test
