@@ -28,7 +28,7 @@ record LogEntry(Instant time, Level level, ObjectNode fields, List<String> more,
     private static final Pattern FATAL = Pattern
             .compile("althing: |Exception in thread |Exception: |Terminating due to |Error occurred during |Error: "
                     + "|# A fatal error |# There is insufficient memory |terminate called |Unrecognized ");
-    private static final Pattern OF_TRACE = Pattern.compile("\t|(\\w+\\.)+[\\w$]*(Exception|Error)\\b");
+    private static final Pattern OF_TRACE = Pattern.compile("\t|(\\w+\\.)+[\\w$]*(Exception|Error)\\b|io\\.althing\\.");
     /** A text log puts it before each further line of a message. */
     private static final String INDENT = "^ {2}";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSS'Z'")
