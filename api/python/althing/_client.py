@@ -66,6 +66,8 @@ class Client:
                 error.args = (f"{model} was there, and has been renamed or deleted since; try again, and not with the same key",)
                 raise
             except AlthingError:
+                if owner:
+                    warnings.warn(f"{model} exists, and keeps its owner, who could not be read", stacklevel=2)
                 return
             if owner and kept != owner:
                 warnings.warn(f"{model} exists, and keeps its owner {kept!r}", stacklevel=2)

@@ -90,7 +90,7 @@ def _items(labels: Any) -> list[dict[str, Any]]:
             return [dict(labels.items())]
         if "label" in labels and type(labels) is dict and len(labels) <= 3:
             warnings.warn("'label' is taken for a request's id; a single item needs the key 'requestId' or 'unit'", stacklevel=4)
-        if index_name is None and getattr(index, "inferred_type", None) == "integer":
+        if index_name is None and getattr(index, "inferred_type", None) == "integer" and len(labels):
             warnings.warn(
                 "the Series' index has no name and may be row numbers, but is taken for the requests' ids;"
                 " give frame.set_index('requestId')['label']",

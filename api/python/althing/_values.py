@@ -8,6 +8,7 @@ import warnings
 from collections.abc import Mapping
 from datetime import date, timedelta
 from decimal import Decimal
+from enum import Enum
 from numbers import Real
 from typing import Any
 from uuid import UUID
@@ -72,7 +73,7 @@ def _converted(value: Any) -> Any:
 def texts(values: Mapping[str, Any]) -> dict[str, str]:
     """Metrics and parameters, which the registry keeps as texts."""
     # a Series' own items() turns float32 into Python's floats
-    return {str(name): _text(value) for name, value in _by_name(values).items()}
+    return {str(name.value if isinstance(name, Enum) else name): _text(value) for name, value in _by_name(values).items()}
 
 
 def _by_name(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -194,6 +194,10 @@ class ClientTest(unittest.TestCase):
     def test_an_address_that_is_no_text_names_its_file(self):
         self.assertRaisesRegex(althing.InvalidInput, "endpoints.json", self.client_of, 7701)
 
+    def test_a_metric_that_an_enum_names_is_stored_under_its_value(self):
+        names = Enum("Names", {"AUC": "auc"})
+        self.assertEqual({"auc": "0.93"}, althing._values.texts({names.AUC: 0.93}))
+
     def test_a_refusal_cannot_command_a_terminal(self):
         self.assertEqual("on hold: ?[2J", str(_errors.refusal({"type": "not-now", "status": 409, "detail": "on hold: \x1b[2J"})))
 
