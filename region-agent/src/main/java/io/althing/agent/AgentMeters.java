@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * An agent's meters, read from its status whenever they are scraped: {@code althing_log_wealth} (nats; the evidence of harm
@@ -46,8 +47,15 @@ public final class AgentMeters {
     }
 
     private static double last(AgentStatus status, ToDoubleFunction<AgentStatus.Point> of) {
-        return nearestToBound(status.analyses().stream().map(AgentStatus.Analysis::path).toList())
+        return nearestToBound(running(status).map(AgentStatus.Analysis::path).toList())
                 .map(of::applyAsDouble).orElse(0.0);
+    }
+
+    /** An agent keeps an analysis until its rollout has ended everywhere, which may be days after its canary has gone. */
+    private static Stream<AgentStatus.Analysis> running(AgentStatus status) {
+        return status.analyses().stream()
+                .filter(analysis -> status.serving().stream().flatMap(served -> served.canary().stream())
+                        .anyMatch(canary -> canary.rollout().equals(analysis.state().rollout())));
     }
 
     static Optional<AgentStatus.Point> nearestToBound(List<List<AgentStatus.Point>> paths) {
@@ -56,7 +64,7 @@ public final class AgentMeters {
     }
 
     private static double least(AgentStatus status, ToDoubleFunction<Telemetry.Shares> of) {
-        return status.analyses().stream().map(AgentStatus.Analysis::counted).mapToDouble(of).min().orElse(1);
+        return running(status).map(AgentStatus.Analysis::counted).mapToDouble(of).min().orElse(1);
     }
 
     private static void gauge(MeterRegistry meters, Supplier<Optional<AgentStatus>> status, String name,

@@ -35,6 +35,20 @@ class StatusPageTest {
     }
 
     @Test
+    void the_gauges_forget_a_canary_that_has_left_a_rollout_which_goes_on_elsewhere() {
+        world.serving();
+        world.rollout(World.V2);
+        var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        AgentMeters.register(meters, world.station(World.AP).agent::status);
+        world.until("a check", () -> meters.scrape().contains("althing_log_wealth_bound 4.6"));
+
+        world.until("promoted", () -> world.serves(World.AP, World.V2));
+
+        assertThat(world.station(World.AP).status().analyses()).isNotEmpty();
+        assertThat(meters.scrape()).contains("althing_log_wealth_bound 0.0");
+    }
+
+    @Test
     void a_running_canary_is_shown_with_its_weight_its_counts_and_the_path_of_its_evidence() throws Exception {
         world.serving();
         world.rollout(World.V2);
