@@ -162,7 +162,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
         }
         if (action.path().endsWith("/pause")) {
             return "No region is given a further step. A step that was ordered before is still carried out, as when"
-                    + " its version is still loading; to prevent that, take its region out, or abort the whole rollout.";
+                    + " its version is still loading; only taking the version back prevents that.";
         }
         if (action.path().endsWith("/promote")) {
             return promotion.effect(action);

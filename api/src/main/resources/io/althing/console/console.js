@@ -675,7 +675,7 @@ function failure(answer, said, unsettled) {
   }
   const detail = said?.detail?.replace(/(?<=until )[\d-]{10}T[\d:.]+Z/g, time => Date.parse(time) ? when(new Date(time)) : time);
   const words = REFUSALS[answer.status] ?? detail ?? `The node answers ${answer.status}`;
-  if (said?.rule === 'not-awaiting-approval' && !unsettled) return `It is too late to approve or reject: ${words}. If the rollout has begun, only an operator's "Abort" stops it`;
+  if (said?.rule === 'not-awaiting-approval' && !unsettled) return `It is too late to approve or reject: ${words}. If users have the version, only an operator can take it back`;
   const advice = answer.status >= 500 ? '. If it cannot wait, open the console of another region' : '';
   return (unsettled ? `Your earlier try ${doubt}. This one was refused: ` : '') + words + advice;
 }

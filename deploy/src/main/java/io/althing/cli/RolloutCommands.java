@@ -297,10 +297,9 @@ final class RolloutCommands {
         JsonNode paused = stop(client, rollout, "pause", reason);
         int exit = cluster.print(paused, Views::rolloutHead);
         try {
-            new RolloutShares(paused, RolloutShares.targets(client, JsonNodes.object().set("rollout", paused)))
-                    .ordered().forEach(
-                            step -> cluster.progress(
-                                    "warning: " + step));
+            List<JsonNode> targets = RolloutShares.targets(client, JsonNodes.object().set("rollout", paused));
+            new RolloutShares(paused, targets).ordered().forEach(step -> cluster.progress("warning: " + step
+                    + ". Only taking the version back prevents that, and may affect other regions; see docs/ROLLBACKS.md"));
         } catch (UserError unanswered) {
             cluster.progress("warning: it could not be read whether a region still carries out a step that was ordered"
                     + " before; `althing region list` shows what is not confirmed");
@@ -362,9 +361,8 @@ final class RolloutCommands {
                 return exit;
             } catch (ApiProblemException e) {
                 if (e.problem().rule().equals("not-awaiting-approval")) {
-                    throw e.saying(
-                            e.problem().detail() + ", so it is too late to approve or reject it. If it has begun,"
-                                    + " an operator can stop it: althing rollout abort " + rollout);
+                    throw e.saying(e.problem().detail() + ", so it is too late to approve or reject it."
+                            + " If users have the version, only an operator can take it back; see docs/ROLLBACKS.md");
                 }
                 if (!e.problem().type().equals("stale-revision")) {
                     throw e;

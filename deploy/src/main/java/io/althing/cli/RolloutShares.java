@@ -8,7 +8,6 @@ import io.althing.client.UserError;
 import io.althing.registry.BasisPoints;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What users get of a rollout's version. The weight of a region's part does not tell: it counts copies of requests, and is 0 as soon as a rollback begins.
@@ -55,21 +54,26 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
                         || Views.text(target.path("canary"), "rollout").equals(id));
     }
 
-    /** A sentence for each step that a region was given and has not confirmed. */
+    /** A sentence for each step that a region of the rollout was given and has not confirmed. */
     List<String> ordered() {
-        return targets.stream().filter(target -> !target.path("confirmed").asBoolean()).flatMap(target -> {
-            JsonNode canary = target.path("canary");
-            boolean step = canary.path("rollout").equals(rollout.path("id"));
-            boolean last = isVersion(target.path("stable")) && !isVersion(target.path("actual").path("stable"));
-            String share = step ? Views.upTo(target) + Views.percent(canary.path("weightBasisPoints").asInt()) : "all";
-            return Stream
-                    .of(Views.text(target, "region") + " has not confirmed its latest step, and still carries it out: "
-                            + Views.text(rollout, "version") + " gets " + share
-                            + " of its users. To take it back there: althing rollback "
-                            + Views.text(rollout, "model") + " " + Views.text(rollout, "version") + " --regions "
-                            + Views.text(target, "region") + " --reason TEXT")
-                    .filter(words -> (step && !canary.path("mirrored").asBoolean()) || last);
-        }).toList();
+        List<JsonNode> scope = rollout.path("scope").valueStream().toList();
+        return targets.stream()
+                .filter(target -> scope.contains(target.path("region")) && !target.path("confirmed").asBoolean())
+                .flatMap(target -> orderedShare(target).stream()
+                        .map(share -> Views.text(target, "region")
+                                + " has not confirmed its latest step, and still carries it out: "
+                                + Views.text(rollout, "version") + " gets " + share + " of its users"))
+                .toList();
+    }
+
+    private Optional<String> orderedShare(JsonNode target) {
+        JsonNode canary = target.path("canary");
+        if (canary.path("rollout").equals(rollout.path("id"))) {
+            return Optional.of(Views.upTo(target) + Views.percent(canary.path("weightBasisPoints").asInt()))
+                    .filter(share -> !canary.path("mirrored").asBoolean());
+        }
+        return Optional.of("all")
+                .filter(share -> isVersion(target.path("stable")) && !isVersion(target.path("actual").path("stable")));
     }
 
     /** The rollout that has the version as its canary in all these regions. */

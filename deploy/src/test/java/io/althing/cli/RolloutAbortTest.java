@@ -82,16 +82,18 @@ class RolloutAbortTest {
 
     @Test
     void a_pause_names_the_steps_that_are_still_carried_out() {
-        us.answer("POST /v1/rollouts/" + ID + "/pause", 200, ROLLOUT);
+        us.answer("POST /v1/rollouts/" + ID + "/pause", 200,
+                ROLLOUT.replace("\"us-east\"", "\"ap-south\", \"eu-west\", \"sa-east\""));
         String canary = "\"canary\": {\"version\": \"v2\", \"rollout\": \"" + ID + "\", \"weightBasisPoints\": 2500}";
 
         assertThat(said("pause", """
                 {"region": "ap-south", "stable": "v1", "confirmed": false, %1$s},
                 {"region": "eu-west", "stable": "v2", "confirmed": false, "actual": {"stable": "v1"}},
+                {"region": "us-east", "stable": "v2", "confirmed": false, "actual": {"stable": "v3"}},
                 {"region": "sa-east", "stable": "v1", "confirmed": true, %1$s}""".formatted(canary)))
                 .containsSubsequence("ap-south has not", "v2 gets 25 % of", "eu-west has not", "v2 gets all of",
-                        "althing rollback m v2 --regions eu-west")
-                .doesNotContain("sa-east", "rollout abort");
+                        "may affect other regions")
+                .doesNotContain("sa-east has", "us-east has", "rollout abort");
     }
 
     @Test
@@ -108,13 +110,13 @@ class RolloutAbortTest {
     }
 
     @Test
-    void a_late_rejection_names_the_abort() {
+    void a_late_rejection_says_that_it_does_not_count() {
         us.answer("POST /v1/rollouts/" + ID + "/approve", 409,
                 "{\"type\": \"not-now\", \"rule\": \"not-awaiting-approval\", \"detail\": \"it is running\"}");
         var said = new StringWriter();
 
         assertThat(Cli.ask(endpoints, said, "rollout", "reject", ID, "--comment=no")).isOne();
-        assertThat(said.toString()).contains("too late", "althing rollout abort " + ID);
+        assertThat(said.toString()).contains("too late", "only an operator");
     }
 
     @Test
