@@ -43,6 +43,7 @@ async function change(method, path, body, condition) {
   }
   if (!unsettled.open) sender = reader();
   const text = JSON.stringify([path, body]);
+  if (method === 'POST' && unsettled.open?.text === text) Object.assign(unsettled, unsettled.open);
   if (method === 'POST' && unsettled.open && ![unsettled.text, unsettled.questioned].includes(text)) {
     unsettled.questioned = text;
     throw new Error(`Your earlier try ${DOUBT}, and this other request would not replace that one. ${AGAIN} to send it all the same`);
@@ -60,11 +61,11 @@ async function change(method, path, body, condition) {
     throw refusal(status, said);
   }
   if (!(status >= 400) || (status >= 500 && !(said?.detail && [503, 507].includes(status)))) {
-    unsettled.open ||= unsettled.key;
+    unsettled.open ||= {text, condition: unsettled.condition, key: unsettled.key};
     throw new Error(`${said?.detail ?? 'This node gave no answer'}. The change ${DOUBT}. ${AGAIN}; it takes effect only once`);
   }
   // a refusal settles only the tries under its key
-  if (status < 500 && ![401, 429].includes(status)) unsettled = {open: unsettled.open !== unsettled.key && unsettled.open};
+  if (status < 500 && ![401, 429].includes(status)) unsettled = {open: unsettled.open?.key !== unsettled.key && unsettled.open};
   throw refusal(status, said);
 }
 
@@ -535,7 +536,7 @@ function editPolicy() {
       draft.base = said.proposed;
       if (asked === text.value) sessionStorage.removeItem(key);
     }
-    if (said.proposed && said.proposed === draft.downloaded) {
+    if (said.proposed && said.proposed === draft.submitted) {
       draft.base = said.proposed;
       if (sessionStorage.getItem(key)) keep();
     }
@@ -580,12 +581,12 @@ function editPolicy() {
     fault.textContent = unseen ? `${news}, and your text may undo it. To download yours all the same, press the button once more` : '';
     if (unseen) return;
     if (faults?.length) fault.textContent = `The saved file has a fault, and no region will use it: ${faults[0].words}`;
-    draft.downloaded = typed;
+    draft.submitted = typed;
     keep();
     Object.assign(document.createElement('a'), {href: URL.createObjectURL(new Blob([text.value], {type: 'application/yaml'})), download: name}).click();
   });
   onSubmit(async () => {
-    const {proposal, proposed = '', revision} = await check();
+    const {proposal, proposed = '', typed, revision} = await check();
     if (!proposal) throw new Error('Mend the faults first');
     if (proposed !== draft.base && proposed !== questioned) {
       questioned = proposed;
@@ -594,6 +595,8 @@ function editPolicy() {
       throw new Error(`${CHANGED}. To replace it with yours, press the button once more`);
     }
     const repeated = unsettled.open;
+    draft.submitted = typed;
+    keep();
     await change('PUT', '/v1/policies/global', proposal, {'If-Match': `"${revision}"`});
     const now = repeated && await check().catch(() => undefined);
     if (now && now.proposed !== now.typed) {

@@ -150,6 +150,31 @@ class OpenTabTest {
     }
 
     @Test
+    void a_form_repeats_a_try_without_an_answer_also_after_another_was_refused() throws Exception {
+        String fault = "document.querySelector('#freeze [role=alert]').textContent";
+        String reason = "document.querySelector('[name=reason]').value = '%s'";
+        signInTo("/console/freeze");
+        browser.value("""
+                window.keys = [];
+                window.fetch = async (path, request) => keys.push(request.headers['Idempotency-Key']) === 1
+                  ? Promise.reject() : Response.json({detail: `refusal ${keys.length}`}, {status: 400}); true""");
+        browser.value(reason.formatted("sale"));
+        browser.press("Freeze");
+        browser.await(fault + ".includes('no answer')");
+        browser.value(reason.formatted("other"));
+        browser.press("Freeze");
+        browser.await(fault + ".includes('would not replace')");
+        browser.press("Freeze");
+        browser.await(fault + ".includes('refusal 2')");
+
+        browser.value(reason.formatted("sale"));
+        browser.press("Freeze");
+
+        browser.await(fault + ".includes('refusal 3')");
+        assertThat(browser.value("keys.map(key => keys.indexOf(key)).join()").asText()).isEqualTo("0,1,0");
+    }
+
+    @Test
     void a_dialog_still_tells_of_a_try_without_an_answer_when_another_reason_is_refused() throws Exception {
         String fault = "document.querySelector('#ask-fault').textContent";
         region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"fraud\"}");

@@ -8,6 +8,7 @@ import io.althing.registry.Papers;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,7 +65,25 @@ class PolicyEditorTest {
             requireOwnFileIsKnownAfterAReload(browser);
             requireRepeatNoticesALaterFile(browser);
             requireDownloadAsksOnceAtASlowNode(browser);
+            requireOwnProposalWithoutAnswerIsKnown(browser);
             requireDiscardAsks(browser);
+        }
+    }
+
+    private static void requireOwnProposalWithoutAnswerIsKnown(Chromium browser) throws Exception {
+        browser.value("""
+                window.proposed = 'mine';
+                window.fetch = async (path, {method, body}) => {
+                  const {text} = JSON.parse(body);
+                  if (method === 'POST') return Response.json({faults: [], warnings: [], changes: [], proposal: {text}, typed: text, proposed});
+                  proposed = text;
+                  throw new Error();
+                }; true""");
+        for (String text : List.of("first", "second")) {
+            browser.value("document.querySelector('[name=text]').value = '" + text + "'");
+            browser.press("Propose");
+            browser.await(FAULT);
+            assertThat(browser.value(FAULT).asText()).contains("gave no answer");
         }
     }
 
