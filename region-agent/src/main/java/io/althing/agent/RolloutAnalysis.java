@@ -321,7 +321,7 @@ final class RolloutAnalysis {
                 MetricWords.figures(
                         Stream.concat(MetricWords.past(weight, metrics()).stream(), hindrances.lostFigures().stream())
                                 .reduce((one, other) -> one + "; " + other),
-                        metrics(),
+                        differences(),
                         mirrored),
                 step < 0 || explored().isPresent() ? bandit.chosen() : weight,
                 signals, signalsDue, result(true),

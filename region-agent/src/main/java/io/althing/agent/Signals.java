@@ -151,7 +151,8 @@ final class Signals {
 
     /** Whether the test has proven the harm with too few users for an interval that shows it. */
     static boolean aheadOfInterval(AgentStatus.Metric metric) {
-        return metric.failed() && metric.rule().slo().isEmpty() && !beyond(metric, 0)
+        boolean wholeDistribution = metric.rule().kind() == MetricRule.Kind.QUANTILE && allowed(metric) == 0;
+        return metric.failed() && metric.rule().slo().isEmpty() && !wholeDistribution && !beyond(metric, 0)
                 && estimatedBeyond(metric, allowed(metric));
     }
 

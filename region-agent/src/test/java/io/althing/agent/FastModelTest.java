@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState.AnalysisResult;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,5 +50,25 @@ class FastModelTest {
         }
 
         assertThat(users.check().result()).isEqualTo(expected);
+    }
+
+    @Test
+    void a_fast_earlier_step_does_not_make_a_loss_look_small() {
+        var users = new JudgedUsers("{canary: {steps: [{setWeight: 25}, {setWeight: 50}, {setWeight: 100}]}}",
+                "{name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2}}");
+        users.step(0, 2_500);
+        for (int user = 1; user <= 10_000; user++) {
+            users.ask("early-" + user, 1, true);
+            if (user % 5_000 == 0) {
+                users.check();
+            }
+        }
+        users.step(1, 5_000);
+        for (int user = 1; user <= 70; user++) {
+            String name = "late-" + user;
+            users.ask(name, users.onCanary(name) ? 75 : 30, true);
+        }
+
+        assertThat(users.check().figures()).contains("too few users to tell");
     }
 }

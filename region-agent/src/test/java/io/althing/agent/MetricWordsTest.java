@@ -96,6 +96,17 @@ class MetricWordsTest {
     }
 
     @Test
+    void a_quantile_keeps_its_range_if_its_whole_distribution_has_failed() {
+        var rule = new MetricRule("latency", MetricRule.Kind.QUANTILE, Optional.of(new BigDecimal("0.95")),
+                MetricRule.Bad.INCREASE, Optional.empty(), Optional.empty(), Optional.empty(), BigDecimal.ONE,
+                Optional.empty(), MetricRule.Mode.MINOR);
+        var failed = new AgentStatus.Metric(rule, errors("latency", 0, points(1), Optional.empty()).counts(),
+                Optional.of(new Effect(1_480_000_000, 700_000_000, 2_000_000_000)), true);
+
+        assertThat(figures(List.of(failed))).isEqualTo("latency x1.48 (0.70 to 2.00)");
+    }
+
+    @Test
     void the_bad_one_of_many_metrics_is_not_cut_off() {
         assertThat(figures(IntStream.rangeClosed(1, 40)
                 .mapToObj(number -> errors("errors_" + number, number == 40 ? 15 : 1, points(2), Optional.empty()))
