@@ -124,6 +124,8 @@ def _builtin(value: Any) -> Any:
     """With Python's own types at every depth, whose texts do not change with a library's release."""
     if isinstance(value, type):
         return value
+    if isinstance(value, Enum) and isinstance(value, (str, Real)):
+        return value.value
     if isinstance(value, (date, timedelta)):
         return str(value)
     if type(value).__name__ == "matrix":

@@ -198,6 +198,10 @@ class ClientTest(unittest.TestCase):
         names = Enum("Names", {"AUC": "auc"})
         self.assertEqual({"auc": "0.93"}, althing._values.texts({names.AUC: 0.93}))
 
+    def test_a_parameter_that_is_an_enum_of_texts_is_stored_as_its_text(self):
+        optimizers = Enum("Optimizers", {"ADAM": "adam"}, type=str)
+        self.assertEqual({"optimizer": "adam"}, _values.texts({"optimizer": optimizers.ADAM}))
+
     def test_a_refusal_cannot_command_a_terminal(self):
         self.assertEqual("on hold: ?[2J", str(_errors.refusal({"type": "not-now", "status": 409, "detail": "on hold: \x1b[2J"})))
 
