@@ -21,7 +21,6 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,6 +55,8 @@ final class RolloutCommands {
 
         /** The file, once it has been read; a pipe can be read only once. */
         private Optional<FileRollout> sent = Optional.empty();
+        /** Whether the file had started its rollout before. */
+        private boolean repeat;
 
         /** Requests it; the rollout. */
         private JsonNode send(ClusterOptions cluster, ApiClient operator) {
@@ -74,8 +75,8 @@ final class RolloutCommands {
             return operator.need(ApiRequest.post("/v1/rollouts", body).withKey(UUID.randomUUID().toString())).json();
         }
 
-        private static JsonNode repeated(ClusterOptions cluster, FileRollout named, ApiClient operator,
-                JsonNode before) {
+        private JsonNode repeated(ClusterOptions cluster, FileRollout named, ApiClient operator, JsonNode before) {
+            repeat = true;
             if (!cluster.json()) {
                 cluster.progress("nothing was started, since this file has started its rollout before;"
                         + " to start another: " + named.command());
@@ -87,7 +88,7 @@ final class RolloutCommands {
             return RolloutResult.failed(operator, before) ? named.latestAttempt(operator).orElse(before) : before;
         }
 
-        private static JsonNode start(ClusterOptions cluster, FileRollout named, ApiClient operator) {
+        private JsonNode start(ClusterOptions cluster, FileRollout named, ApiClient operator) {
             Optional<String> quarantine = named.quarantine(operator);
             if (quarantine.isPresent() && named.reasonIsUsed(operator)) {
                 throw new UserError(ExitCode.REFUSED, named.path() + " " + named.heldBy(quarantine.get()));
@@ -100,7 +101,7 @@ final class RolloutCommands {
             try {
                 JsonNode rollout = named.start(operator);
                 if (named.asked().regions().isEmpty()) {
-                    warnOfIdle(cluster, operator);
+                    RolloutWarnings.ofIdleRegions(cluster, operator);
                 }
                 return rollout;
             } catch (ApiProblemException e) {
@@ -120,66 +121,21 @@ final class RolloutCommands {
         JsonNode rollout = request.send(cluster, operator);
         QuarantineWarning.print(cluster, operator, rollout);
         if (request.regions.isEmpty() && request.file.isEmpty()) {
-            warnOfIdle(cluster, operator);
+            RolloutWarnings.ofIdleRegions(cluster, operator);
         }
         if (Views.text(rollout, "state").equals("awaiting-approval")) {
-            warnOfLaterFreeze(cluster, operator, rollout);
+            RolloutWarnings.ofLaterFreezes(cluster, operator, rollout);
         }
         if (watch) {
             return new RolloutWatch(cluster, Views.text(rollout, "id")).runAfterRequest(operator,
                     region -> request.sent.filter(file -> file.spares(operator, region)).isPresent());
         }
         cluster.print(rollout, Views::rolloutHead);
-        warnOfFreeze(cluster, operator, rollout);
-        return RolloutResult.failed(operator, rollout)
-                ? RolloutResult.failure(cluster, rollout)
-                : ExitCode.OK;
-    }
-
-    private static void warnOfIdle(ClusterOptions cluster, ApiClient client) {
-        try {
-            client.need(ApiRequest.get("/v1/regions").briefly()).json().path("items").valueStream()
-                    .filter(ClusterPolicies::isIdle)
-                    .forEach(region -> cluster.progress("warning: " + Views.text(region, "region")
-                            + " is absent or on hold, so the rollout leaves it out"));
-        } catch (UserError unanswered) {
-            // the rollout is requested, and its output names its regions
-        }
-    }
-
-    /** A frozen rollout is "running", too. The wait of a failing monitoring names its freeze. */
-    private static void warnOfFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
-        if (!Set.of("running", "monitoring").contains(Views.text(rollout, "state"))) {
-            return;
-        }
-        try {
-            client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json().path("waits")
-                    .valueStream()
-                    .filter(wait -> Set.of("frozen", "failing", "too-many-rollouts").contains(Views.text(wait, "rule")))
-                    .map(wait -> "warning: " + Views.text(wait, "detail"))
-                    .distinct().forEach(cluster::progress);
-        } catch (UserError unanswered) {
-            cluster.progress(unread("what the rollout waits for", Views.text(rollout, "id")));
-        }
-    }
-
-    /** The change is made all the same. */
-    private static String unread(String what, String rollout) {
-        return "warning: it could not be read " + what + "; to see that: althing rollout show " + rollout;
-    }
-
-    private static void warnOfLaterFreeze(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
-        List<Region> scope = rollout.path("scope").valueStream().map(region -> new Region(region.asText())).toList();
-        try {
-            JsonNode all = client.need(ApiRequest.get(FreezeCommand.PATH).briefly()).json().path("items");
-            var freezes = ModelFreezes.of(client, new ModelName(Views.text(rollout, "model")));
-            all.valueStream()
-                    .filter(freeze -> freezes.holds(freeze, scope))
-                    .forEach(freeze -> cluster
-                            .progress("warning: an approval does not override " + FreezeCommand.line(freeze)));
-        } catch (UserError unanswered) {
-            // the approval names the freeze, too
-        }
+        RolloutWarnings.ofWaits(cluster, operator, rollout);
+        boolean failed = request.repeat
+                ? RolloutResult.failed(operator, rollout)
+                : RolloutWarnings.knownToHaveFailed(cluster, operator, rollout);
+        return failed ? RolloutResult.failure(cluster, rollout) : ExitCode.OK;
     }
 
     @Command(description = "Show a rollout's state in each region and what it waits for.")
@@ -296,6 +252,9 @@ final class RolloutCommands {
         ApiClient client = cluster.client("operator").connectedFirst();
         JsonNode paused = stop(client, rollout, "pause", reason);
         int exit = cluster.print(paused, Views::rolloutHead);
+        if (!Views.text(paused, "state").equals("paused")) {
+            cluster.progress("warning: the rollout was paused, but is " + Views.text(paused, "state") + " by now");
+        }
         try {
             List<JsonNode> targets = RolloutShares.targets(client, JsonNodes.object().set("rollout", paused));
             new RolloutShares(paused, targets).ordered().forEach(step -> cluster.progress("warning: " + step
@@ -357,7 +316,7 @@ final class RolloutCommands {
                 JsonNode changed = client.need(call).json();
                 QuarantineWarning.print(cluster, client, changed);
                 int exit = cluster.print(changed, Views::rolloutHead);
-                warnOfFreeze(cluster, client, changed);
+                RolloutWarnings.ofWaits(cluster, client, changed);
                 return exit;
             } catch (ApiProblemException e) {
                 if (e.problem().rule().equals("not-awaiting-approval")) {

@@ -135,8 +135,12 @@ final class UnfreezeCommand implements Callable<Integer> {
         if (theirs.size() == 1) {
             return Optional.of(theirs.getFirst());
         }
+        // a freeze may name a model that was deleted since
+        List<String> listed = all.stream().flatMap(each -> each.path("models").valueStream()).map(JsonNode::asText).toList();
+        models.stream().filter(name -> !listed.contains(name)).forEach(name -> requireModel(client, name));
         if (theirs.isEmpty() && !models.isEmpty()) {
-            throw notFrozen(client, models);
+            throw UserError.notNow(ExitCode.USAGE, "no freeze holds " + String.join(", ", models)
+                        + "; `althing freeze --list` shows the freezes");
         }
         if (models.isEmpty()) {
             throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID`:\n"
@@ -152,14 +156,10 @@ final class UnfreezeCommand implements Callable<Integer> {
                         .collect(Collectors.joining("\n")));
     }
 
-    private static UserError notFrozen(ApiClient client, List<String> models) {
-        return models.stream().filter(
-                name -> !name.endsWith("*") && client.send(ApiRequest.get("/v1/models/" + name)).status() == 404)
-                .findFirst()
-                .map(name -> UserError.notFound(ExitCode.USAGE,
-                        "there is no model '" + name + "'; see `althing model list`"))
-                .orElseGet(() -> UserError.notNow(ExitCode.USAGE, "no freeze holds " + String.join(", ", models)
-                        + "; `althing freeze --list` shows the freezes"));
+    private static void requireModel(ApiClient client, String name) {
+        if (!name.endsWith("*") && client.send(ApiRequest.get("/v1/models/" + name)).status() == 404) {
+            throw UserError.notFound(ExitCode.USAGE, "there is no model '" + name + "'; see `althing model list`");
+        }
     }
 
     /** For a pattern, those that may hold one of its models. */

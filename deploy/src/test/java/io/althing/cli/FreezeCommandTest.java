@@ -113,8 +113,9 @@ class FreezeCommandTest {
     void the_only_freeze_of_a_model_needs_no_id() {
         String other = FREEZE.replace("AA01", "AA02").replace("}", ", \"except\": [\"iris\"]}");
         region.answer("GET /v1/freezes?consistency=linearizable", 200, list(other, FREEZE))
-                .answer("POST /v1/freezes/" + ID + "/lift", 200, list(other));
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list(other)).answer("GET /v1/models/fraud", 200, "{}");
 
+        assertThat(run("unfreeze", "--models=fruad", "--detailed-exit-codes")).isEqualTo(7);
         assertThat(run("unfreeze", "--models=fraud")).isEqualTo(2);
         assertThat(run("unfreeze", "--models=iris")).isZero();
         assertThat(told.toString()).contains("althing unfreeze " + ID + " --models 'fraud'",

@@ -110,6 +110,20 @@ class RolloutAbortTest {
     }
 
     @Test
+    void a_pause_that_somebody_has_undone_says_so() {
+        us.answer("POST /v1/rollouts/" + ID + "/pause", 200, ROLLOUT.replace("aborted", "running"));
+
+        assertThat(said("pause", "")).contains("warning: the rollout was paused, but is running");
+    }
+
+    @Test
+    void a_start_stands_if_the_reads_after_it_fail() {
+        us.answer("POST /v1/rollouts", 201, ROLLOUT.replace("aborted", "monitoring")).answer("GET /v1/rollouts/" + ID, 401, "{}");
+
+        assertThat(run("rollout", "start", "m", "v2")).contains("could not be read whether a region has rolled it back");
+    }
+
+    @Test
     void a_late_rejection_says_that_it_does_not_count() {
         us.answer("POST /v1/rollouts/" + ID + "/approve", 409,
                 "{\"type\": \"not-now\", \"rule\": \"not-awaiting-approval\", \"detail\": \"it is running\"}");

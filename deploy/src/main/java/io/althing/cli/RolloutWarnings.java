@@ -1,0 +1,70 @@
+package io.althing.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.cli.options.ClusterOptions;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.UserError;
+import io.althing.registry.ModelName;
+import io.althing.registry.Region;
+import java.util.List;
+import java.util.Set;
+
+/** What a command reads after it has changed a rollout. The change stands, so a failed read is no error. */
+final class RolloutWarnings {
+    private RolloutWarnings() {}
+
+    static void ofIdleRegions(ClusterOptions cluster, ApiClient client) {
+        try {
+            client.need(ApiRequest.get("/v1/regions").briefly()).json().path("items").valueStream()
+                    .filter(ClusterPolicies::isIdle)
+                    .forEach(region -> cluster.progress("warning: " + Views.text(region, "region")
+                            + " is absent or on hold, so the rollout leaves it out"));
+        } catch (UserError unanswered) {
+            // the rollout is requested, and its output names its regions
+        }
+    }
+
+    /** A frozen rollout is "running", too. The wait of a failing monitoring names its freeze. */
+    static void ofWaits(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
+        if (!Set.of("running", "monitoring").contains(Views.text(rollout, "state"))) {
+            return;
+        }
+        try {
+            client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json().path("waits")
+                    .valueStream()
+                    .filter(wait -> Set.of("frozen", "failing", "too-many-rollouts").contains(Views.text(wait, "rule")))
+                    .map(wait -> "warning: " + Views.text(wait, "detail"))
+                    .distinct().forEach(cluster::progress);
+        } catch (UserError unanswered) {
+            cluster.progress(unread("what the rollout waits for", Views.text(rollout, "id")));
+        }
+    }
+
+    static String unread(String what, String rollout) {
+        return "warning: it could not be read " + what + "; to see that: althing rollout show " + rollout;
+    }
+
+    static void ofLaterFreezes(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
+        List<Region> scope = rollout.path("scope").valueStream().map(region -> new Region(region.asText())).toList();
+        try {
+            JsonNode all = client.need(ApiRequest.get(FreezeCommand.PATH).briefly()).json().path("items");
+            var freezes = ModelFreezes.of(client, new ModelName(Views.text(rollout, "model")));
+            all.valueStream()
+                    .filter(freeze -> freezes.holds(freeze, scope))
+                    .forEach(freeze -> cluster
+                            .progress("warning: an approval does not override " + FreezeCommand.line(freeze)));
+        } catch (UserError unanswered) {
+            // the approval names the freeze, too
+        }
+    }
+
+    static boolean knownToHaveFailed(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
+        try {
+            return RolloutResult.failed(client, rollout);
+        } catch (UserError unanswered) {
+            cluster.progress(unread("whether a region has rolled it back", Views.text(rollout, "id")));
+            return false;
+        }
+    }
+}
