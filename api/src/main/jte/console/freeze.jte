@@ -14,7 +14,7 @@
 @for(String region : page.regions())<label><input type="checkbox" name="region" value="${region}" checked> ${region}</label>@endfor
 </fieldset>
 <label>Models <input name="models" value="${String.join(", ", page.models())}" placeholder="${page.models().isEmpty() ? "all models" : null}" required="${!page.models().isEmpty()}" autocapitalize="off" aria-describedby="models-note"></label>
-<p class="note" id="models-note">Names with commas between them; fraud-* stands for all that begin so. @if(page.models().isEmpty())Leave it empty for all models.@else Your roles hold for ${String.join(", ", page.models())}.@endif</p>
+<p class="note" id="models-note">Names, not titles from MLflow, with commas between them; fraud-* stands for all that begin so. @if(page.models().isEmpty())Leave it empty for all models.@else Your roles hold for ${String.join(", ", page.models())}.@endif</p>
 <p class="bad" role="alert"></p>
 <div class="actions"><button class="go">Freeze</button></div></form></section>
 <script type="module" src="${Assets.address("forms.js")}"></script>

@@ -221,12 +221,19 @@ function ask(button, reason = '') {
   offerRegions(button.dataset);
   offerVersions(button.dataset);
   shownEnds = button.dataset.ends?.trim() ?? '';
-  dialog.querySelector('#ask-subject').textContent = [...content.querySelectorAll('h1 a')].map(link => link.textContent).join(' ') || ((button.dataset.version ?? button.dataset.post).match(/^\/v1\/models\/([^/]+)/)?.[1] ?? '');
+  dialog.querySelector('#ask-subject').textContent = subjectOf(button.dataset);
   warnInDialog();
   dialog.showModal();
   words.focus();
   // on a low screen the focus has scrolled the question away
   dialog.scrollTop = 0;
+}
+
+// The model and the version that a button acts on, as far as it has them.
+function subjectOf({version: path, post, body}) {
+  const [model, version] = [...content.querySelectorAll('h1 a')].map(link => link.textContent);
+  const [, ownModel, ownVersion] = (path ?? post).match(/^\/v1\/models\/([^/]+)(?:\/versions\/([^/]+))?/) ?? [];
+  return [model ?? ownModel, ownVersion ?? JSON.parse(body || '{}').version ?? version].filter(Boolean).join(' ');
 }
 
 const servedButtons = (page = content) => [...page.querySelectorAll('td .stop[data-post$="/rollback"]:not([data-beyond])')];

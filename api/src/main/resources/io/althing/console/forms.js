@@ -70,7 +70,11 @@ async function change(method, path, body, condition) {
 }
 
 // `act` gives the address at which its result is seen.
-function onSubmit(act) {
+function onSubmit(act, {keepsDraft} = {}) {
+  let unsent = false;
+  form.addEventListener('input', () => { unsent = !keepsDraft; });
+  form.querySelector('.actions a')?.addEventListener('click', () => { unsent = false; });
+  addEventListener('beforeunload', leaving => { if (unsent) leaving.preventDefault(); });
   // the first click of a double click may have raised a question that nobody has read yet
   form.addEventListener('click', event => { if (event.detail > 1 && event.target.matches('button:not([type])')) event.preventDefault(); });
   form.addEventListener('input', ({target: {value, maxLength}}) => {
@@ -95,6 +99,7 @@ function onSubmit(act) {
     for (const each of fields) each.disabled = false;
     // the next page may load slowly; its loading may be stopped, and Back may restore this one
     button.disabled = Boolean(next);
+    unsent &&= !next;
     if ([...fields, button].includes(focused)) focused.focus({preventScroll: true});
     const enable = () => { button.disabled = false; };
     addEventListener('pageshow', enable, {once: true});
@@ -546,12 +551,14 @@ function editPolicy() {
   }
 
   function recheck() {
+    const asked = text.value;
+    const slow = setTimeout(() => asked === text.value && Object.assign(form.querySelector('#verdict'), {className: '', textContent: 'Checking…'}), 1000);
     check().then(() => { if (warned === null && !cutOff()) warned = undefined; }, why => {
       showCheck({faults: [], warnings: [why.message], changes: []}, text);
       form.querySelector('#verdict').textContent = 'Not checked';
       clearTimeout(timer);
       timer = setTimeout(recheck, 5000);
-    });
+    }).finally(() => clearTimeout(slow));
   }
 
   function keep() {
@@ -605,7 +612,7 @@ function editPolicy() {
     }
     sessionStorage.removeItem(key);
     return '/console/policies';
-  });
+  }, {keepsDraft: true});
   document.addEventListener('visibilitychange', () => document.hidden || recheck());
   recheck();
 }

@@ -124,6 +124,18 @@ class OpenTabTest {
     }
 
     @Test
+    void leaving_a_form_is_questioned_once_it_is_filled_in() throws Exception {
+        String leaves = "dispatchEvent(new Event('beforeunload', {cancelable: true}))";
+        signInTo("/console/freeze");
+        assertThat(browser.value(leaves).asBoolean()).isTrue();
+
+        browser.value("document.querySelector('[name=reason]').focus()");
+        browser.key("s");
+
+        assertThat(browser.value(leaves).asBoolean()).isFalse();
+    }
+
+    @Test
     void a_blank_before_a_star_does_not_freeze_all_models() throws Exception {
         signInTo("/console/freeze");
         browser.type("[name=reason]", "sale");

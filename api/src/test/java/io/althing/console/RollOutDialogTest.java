@@ -51,6 +51,11 @@ class RollOutDialogTest {
         browser.type("#ask-words", "weekly release");
     }
 
+    @Test
+    void the_dialog_names_the_version() throws Exception {
+        assertThat(browser.value("document.querySelector('#ask-subject').textContent").asText()).isEqualTo("digits v1");
+    }
+
     /** Each look-up gets the value of this expression, and rollouts are only counted. */
     private static void lookUpGets(String answer) throws Exception {
         browser.value("""
