@@ -60,14 +60,16 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
      *
      * @param path the evidence check by check, in nats
      * @param metrics what each metric shows so far
+     * @param differences the same with the counts that each difference is of: for a quantile, those of the step
      * @param outlook what else its checks and requests tell
      * @param counted how many of the users are counted
      */
     public record Analysis(AnalysisState state, boolean wentBack, List<Point> path, List<Metric> metrics,
-            Outlook outlook, Telemetry.Shares counted) {
+            List<Metric> differences, Outlook outlook, Telemetry.Shares counted) {
         public Analysis {
             path = List.copyOf(path);
             metrics = List.copyOf(metrics);
+            differences = List.copyOf(differences);
         }
     }
 

@@ -236,8 +236,8 @@ public interface Observations {
                 Telemetry.Mirrored seen = telemetry.mirrored(model, rollout);
                 return seen.compared() == 0
                         ? Optional.empty()
-                        : Optional.of(String.format(Locale.ROOT, "%.2f %% of %d mirrored answers differ",
-                                100.0 * seen.different() / seen.compared(), seen.compared()));
+                        : Optional.of(String.format(Locale.ROOT, "%d of %d mirrored answers differ (%.2f %%)",
+                                seen.different(), seen.compared(), 100.0 * seen.different() / seen.compared()));
             }
 
             @Override

@@ -151,8 +151,10 @@ final class Signals {
 
     /** Whether the test has proven the harm with too few users for an interval that shows it. */
     static boolean aheadOfInterval(AgentStatus.Metric metric) {
-        boolean wholeDistribution = metric.rule().kind() == MetricRule.Kind.QUANTILE && allowed(metric) == 0;
-        return metric.failed() && metric.rule().slo().isEmpty() && !wholeDistribution && !beyond(metric, 0)
+        // what failed may be an slo, or of a quantile the whole distribution or a dry run's earlier step
+        boolean otherCause = metric.rule().slo().isPresent() || (metric.rule().kind() == MetricRule.Kind.QUANTILE
+                && (allowed(metric) == 0 || metric.rule().mode() == MetricRule.Mode.DRY_RUN));
+        return metric.failed() && !otherCause && !beyond(metric, 0)
                 && estimatedBeyond(metric, allowed(metric));
     }
 

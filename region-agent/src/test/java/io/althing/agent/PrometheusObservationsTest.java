@@ -343,7 +343,7 @@ class PrometheusObservationsTest {
         telemetry.mirrored(DIGITS, ROLLOUT, false);
         try (var server = new ScrapedGateways()) {
             assertThat(server.beside(Observations.of(telemetry, 100), () -> 0).mirrored(DIGITS, ROLLOUT))
-                    .contains("100.00 % of 1 mirrored answers differ");
+                    .contains("1 of 1 mirrored answers differ (100.00 %)");
         }
     }
 }

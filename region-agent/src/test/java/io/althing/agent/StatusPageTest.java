@@ -92,7 +92,7 @@ class StatusPageTest {
         var old = new AgentStatus.Analysis(one.state(), false,
                 LongStream.rangeClosed(1, 500)
                         .mapToObj(check -> new AgentStatus.Point(check, Math.PI, Math.PI, Math.PI)).toList(),
-                one.metrics(), one.outlook(), one.counted());
+                one.metrics(), one.differences(), one.outlook(), one.counted());
         var busy = new AgentStatus(status.region(), status.at(), status.link(), 1, status.journal(), List.of(),
                 Map.of(), Collections.nCopies(200, old), List.of(), List.of(), Optional.empty(), Optional.empty());
         assertThat(StatusPage.forNode(busy)).hasSizeLessThan(1 << 20).contains("{\"check\":1,", "{\"check\":500,");
