@@ -208,12 +208,20 @@ function fillWarning(schema, onnx) {
     .map(([, , wanted]) => `Agents may not take the fill "${fill}" of ${name} as ${datatype}; write ${wanted}.`)).join(' ');
 }
 
-// Browsers read no file that has changed since it was chosen, and keep its former size.
+// Chromium reads no file that has changed since it was chosen.
 function unreadable(file) {
   throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`);
 }
 
+// Firefox reads such a file up to its former size; only a stream has the true length.
+async function requireFormerSize(file) {
+  let length = 0;
+  await file.stream().pipeTo(new WritableStream({write: piece => { length += piece.length; }})).catch(() => unreadable(file));
+  if (length !== file.size) unreadable(file);
+}
+
 async function requireExamples(file) {
+  await requireFormerSize(file);
   const text = await file.slice(0, 16 << 20).text().catch(() => unreadable(file));
   if (file.size > 16 << 20) throw new Error(`${file.name} is larger than the 16 MiB of examples that agents read; write fewer rows`);
   let examples;
@@ -247,6 +255,7 @@ async function newVersion() {
     if (models.length > 1) throw new Error(`These are ${models.length} models; choose one, with the files of its weights`);
     const file = models[0] ?? files[0];
     const read = await (await program).onnx(file).catch(() => unreadable(file));
+    if (!read) await requireFormerSize(file);
     if (!read) throw new Error(`${file.name} is not an ONNX model. Export the model to ONNX, or name its format if another server runs it`);
     return {file, ...read, missing: read.weights.find(name => !files.some(each => each.name === name))};
   }
@@ -291,6 +300,7 @@ async function newVersion() {
 
   async function store(file, name, format) {
     const digest = await (await program).sha256(file, done => progress(`Reading ${file.name}`, done, file.size)).catch(() => unreadable(file));
+    await requireFormerSize(file);
     // the node deletes a file that no version names, a day after it was sent or asked for
     if (!sent.has(digest) || (await ask('HEAD', `/v1/artifacts/${digest}`)).status !== 200) await upload(file, digest);
     sent.add(digest);

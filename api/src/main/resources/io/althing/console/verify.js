@@ -97,6 +97,6 @@ export async function verify(index, list) {
     if (!suffices(policy, good.map(key => key.vkey))) throw new Error('these are fewer regions than the policy asks for');
     say('Verified: the entry is in the log, unchanged.', 'good');
   } catch (fault) {
-    say(`Not verified: ${fault.message}`, 'bad');
+    say(fault.name === 'NotSupportedError' ? `Not checked: this browser is too old for these signatures. Use: althing audit prove ${index}` : `Not verified: ${fault.message}`, 'bad');
   }
 }

@@ -118,6 +118,10 @@ class RegisterFormTest {
             assertThat(tried(browser)).contains("no such version");
             assertThat(region.artifacts().find(Sha256.of(Files.readAllBytes(model)))).isPresent();
 
+            browser.value("Object.defineProperty(document.querySelector('[name=files]').files[0], 'size', {value: 1}); true");
+            assertThat(tried(browser)).as("grown, as Firefox shows it").contains("model.pkl cannot be read");
+
+            browser.choose("[name=files]", model);
             Files.setLastModifiedTime(Files.writeString(model, "trained again"), FileTime.fromMillis(1_000_000));
             assertThat(tried(browser)).contains("model.pkl cannot be read");
         }
