@@ -370,12 +370,11 @@ def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:
 
 
 def _lineage(model: str, lineage: Mapping[str, Any]) -> Json:
-    # subprocess.check_output gives a commit as bytes with a line end
+    # subprocess.check_output gives bytes or text with a line end
     fields: Json = {name: each.decode(errors="replace") if isinstance(each, bytes) else each for name, each in _given(**lineage).items()}
     fields = {name: each.value if isinstance(each, Enum) else each for name, each in fields.items()}
     fields.update({name: _version(model, fields[name]) for name in ("parent", "base") if isinstance(fields.get(name), Version)})
-    if isinstance(fields.get("code"), str):
-        fields["code"] = fields["code"].strip()
+    fields = {name: each.strip() if isinstance(each, str) else each for name, each in fields.items()}
     parameters = fields.pop("parameters", {})
     lists: Json = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
     lists = {name: [items] if isinstance(items, (str, Version)) else items for name, items in lists.items()}

@@ -487,8 +487,8 @@ class ClientTest(unittest.TestCase):
     def test_a_commit_is_taken_as_git_prints_it_and_a_repeat_with_another_says_what_must_be_equal(self):
         self.client.create_model(self.model)
         usual = {"examples": EXAMPLES, "wait": False, "key": "register-42"}
-        version = self.client.register(self.model, "v1", CLASSIFIER, lineage={"code": b"4f2a9c1\n"}, **usual)
-        self.assertEqual(version.lineage["code"], "4f2a9c1")
+        version = self.client.register(self.model, "v1", CLASSIFIER, lineage={"code": b"4f2a9c1\n", "run": "run-42\n"}, **usual)
+        self.assertEqual((version.lineage["code"], version.lineage["run"]), ("4f2a9c1", "run-42"))
         with self.assertRaisesRegex(althing.Refused, "other files, examples, metrics or lineage"):
             self.client.register(self.model, "v1", CLASSIFIER, **usual)
 
