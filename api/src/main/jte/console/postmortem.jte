@@ -24,7 +24,7 @@
 </tbody></table></div></section>
 @if(known.regions().stream().anyMatch(part -> !part.rates().isEmpty()))
 <section aria-labelledby="evidence"><h2 id="evidence">Evidence</h2>
-<p class="note">Users whom each version failed, by each region's vote or the last step that it passed.</p>
+<p class="note">Users whom each version failed, by each region's vote or the last step that it passed. Totals over steps of different weights can mislead; the verdict compares check by check.</p>
 <div class="wide"><table class="stacked"><thead><tr><th scope="col">Region</th><th scope="col">Metric</th><th scope="col">${rollout.version().value()} failed</th><th scope="col">The version before failed</th></tr></thead><tbody>
 @for(var part : known.regions())@for(var metric : part.rates())
 <tr><td class="number">${part.region().value()}</td><td data-label="Metric">${metric.name()}</td><td class="number" data-label="${rollout.version().value()} failed">${Words.rate(metric.canary().harmful(), metric.canary().trials())} <small>of ${metric.canary().trials()}</small></td><td class="number" data-label="The version before failed">${Words.rate(metric.stable().harmful(), metric.stable().trials())} <small>of ${metric.stable().trials()}</small></td></tr>

@@ -50,7 +50,8 @@ public final class Markdown {
     private void evidence(Postmortem p) {
         if (p.regions().stream().anyMatch(part -> !part.rates().isEmpty())) {
             heading("Evidence");
-            out.append("Users whom each version failed, by each region's vote or the last step that it passed.\n\n");
+            out.append("Users whom each version failed, by each region's vote or the last step that it passed."
+                    + " Totals over steps of different weights can mislead; the verdict compares check by check.\n\n");
             table(List.of("region", "metric", "new version", "version before"), p.regions().stream()
                     .flatMap(part -> part.rates().stream().map(metric -> List.of(part.region().value(),
                             metric.name(), metric.canary().harmful() + " of " + metric.canary().trials(),

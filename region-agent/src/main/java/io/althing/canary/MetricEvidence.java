@@ -17,9 +17,11 @@ import java.util.Optional;
  *            the largest evidence so far
  * @param effect
  *            the difference seen, if both arms were
+ * @param bySlo
+ *            whether the slo gives more evidence of harm than the comparison with stable
  */
 public record MetricEvidence(String metric, ComponentWealth rollback, Optional<ComponentWealth> promote, Peak peak,
-        Optional<Effect> effect) {
+        Optional<Effect> effect, boolean bySlo) {
 
     /**
      * Running maxima of the two mixtures; a running p-value is their inverse.

@@ -285,7 +285,7 @@ final class MetricProcess {
         var peak = new MetricEvidence.Peak(rollback.peak(),
                 promote.map(MixtureProcess::peak).orElse(LogWealth.ONE));
         return new MetricEvidence(settings.name(), rollback.wealth(), promote.map(MixtureProcess::wealth), peak,
-                effect());
+                effect(), rollback.laterStrandLeads());
     }
 
     /** The probability that the canary's rate or mean is the better one. */

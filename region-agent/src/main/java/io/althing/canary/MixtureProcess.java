@@ -6,6 +6,7 @@ import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,6 +56,15 @@ final class MixtureProcess {
             components.add(LogWealth.of(column.length == 1 ? column[0] : Logs.mix(weights, column)));
         }
         return new ComponentWealth(components);
+    }
+
+    /** Whether a later strand has more evidence than the first; in a test of harm, that of the slo. */
+    boolean laterStrandLeads() {
+        return strands.size() > 1 && !mixture(strands.getFirst()).atLeast(mixture(strands.getLast()));
+    }
+
+    private static LogWealth mixture(BetProcess strand) {
+        return new ComponentWealth(Arrays.stream(strand.logWealth()).mapToObj(LogWealth::of).toList()).mixture();
     }
 
     LogWealth peak() {

@@ -11,10 +11,13 @@ import java.util.Optional;
 /**
  * The rule that turns evidence into a verdict: a broken comparison first, then harm, then safety, then the clock.
  */
-record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals totals) {
+record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals totals, CheckCounts last) {
 
     /** One in a thousand: how rarely a sound comparison may be called broken. */
     private static final LogWealth RATIO_BOUND = LogWealth.bound(1_000);
+
+    /** Standard deviations by which one check must miss an slo. Totals hide a breach that began late. */
+    private static final double BEYOND_CHANCE = 3;
 
     /** What besides the evidence matters. */
     record Circumstances(SampleRatio ratio, Optional<String> unevenLabels, Duration elapsed, boolean silent,
@@ -118,17 +121,19 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     }
 
     /** Without it, the rollback of a canary that is no worse than stable looks like a mistake. */
-    private static String brokenSlo(MetricSettings metric, MetricCounts counts) {
-        return metric.limits().slo().filter(slo -> misses(counts.canary(), slo, metric.bad()))
-                .map(slo -> "; the canary misses the slo of "
-                        + slo.movePointRight(2).stripTrailingZeros().toPlainString() + " %"
-                        + (misses(counts.stable(), slo, metric.bad()) ? ", and so does stable" : ""))
-                .orElse("");
+    private String brokenSlo(MetricSettings metric, MetricCounts counts) {
+        return metric.limits().slo().flatMap(slo -> {
+            double allowed = (metric.bad() == HarmDirection.INCREASE ? slo : BigDecimal.ONE.subtract(slo)).doubleValue();
+            boolean stableToo = misses(counts.stable(), allowed, 0) || last.metrics().stream()
+                    .anyMatch(check -> check.metric().equals(metric.name()) && misses(check.stable(), allowed, BEYOND_CHANCE));
+            return Optional.of("; the canary misses the slo of " + slo.movePointRight(2).stripTrailingZeros().toPlainString()
+                    + " %" + (stableToo ? ", and so does stable" : ""))
+                    .filter(words -> misses(counts.canary(), allowed, 0) || evidence.of(metric.name()).bySlo());
+        }).orElse("");
     }
 
-    private static boolean misses(ArmCounts arm, BigDecimal slo, HarmDirection bad) {
-        BigDecimal allowed = bad == HarmDirection.INCREASE ? slo : BigDecimal.ONE.subtract(slo);
-        return BigDecimal.valueOf(arm.bad()).compareTo(allowed.multiply(BigDecimal.valueOf(arm.n()))) > 0;
+    private static boolean misses(ArmCounts arm, double allowed, double deviations) {
+        return arm.bad() > allowed * arm.n() + deviations * StrictMath.sqrt(allowed * arm.n() + 1);
     }
 
     private MetricCounts counts(MetricSettings metric) {

@@ -326,4 +326,22 @@ class CanaryAnalysisTest {
         assertThat(checks(begun(CanarySettings.of(strict)), 20, 0.01, 0.9).getLast().verdict().reason())
                 .contains("misses the slo of 98 %, and so does stable");
     }
+
+    @Test
+    void a_shared_breach_after_many_calm_checks_is_named_although_the_totals_meet_the_slo() {
+        MetricSettings usual = accuracy();
+        var analysis = begun(CanarySettings.of(new MetricSettings(usual.name(), usual.kind(), usual.bad(),
+                new Limits(usual.limits().rollbackBeyond(), usual.limits().promoteWithin(),
+                        Optional.of(new BigDecimal("0.98"))),
+                usual.standing())));
+        String reason = "";
+        for (int check = 0; check < 103; check++) {
+            double accuracy = check < 100 ? 0.999 : 0.8;
+            feed(analysis, Arm.CANARY, 100, 0, accuracy);
+            feed(analysis, Arm.STABLE, 1900, 0, accuracy);
+            reason = analysis.closeCheck(START.plusSeconds(30L * check)).verdict().reason();
+        }
+
+        assertThat(reason).contains("misses the slo of 98 %, and so does stable");
+    }
 }
