@@ -59,7 +59,7 @@ public final class MixtureProcesses {
         }
         boolean above = aim == Aim.HARM == (metric.bad() == HarmDirection.INCREASE);
         return new QuantileBetProcess(new QuantileNull(quantile, scale, margin.ratio(),
-                above ? QuantileNull.Side.ABOVE : QuantileNull.Side.BELOW), scale);
+                above ? QuantileNull.Side.ABOVE : QuantileNull.Side.BELOW), scale, onset);
     }
 
     /** Whether harm is any part of the metric's distribution that is worse, whatever its quantile does. */

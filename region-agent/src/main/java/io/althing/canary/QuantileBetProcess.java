@@ -1,5 +1,6 @@
 package io.althing.canary;
 
+import io.althing.canary.Tuning.Onset;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -15,14 +16,17 @@ final class QuantileBetProcess implements BetProcess {
     /** Standard deviations. */
     private static final double BEYOND_CHANCE = 5;
     private static final double FAR_ODDS_RATIO = 2;
+    private static final double LOG_CASH = StrictMath.log(0.05);
 
+    private final Onset onset;
     private final QuantileNull test;
     private final Cells step;
     private final ProportionalPools pools;
     private double finished;
     private double current;
 
-    QuantileBetProcess(QuantileNull test, Scale scale) {
+    QuantileBetProcess(QuantileNull test, Scale scale, Onset onset) {
+        this.onset = onset;
         this.test = test;
         this.step = new Cells(scale.cells());
         this.pools = new ProportionalPools(test, scale);
@@ -68,13 +72,24 @@ final class QuantileBetProcess implements BetProcess {
     @Override
     public double[] logWealth() {
         double[] same = new double[Sizes.COUNT];
-        Arrays.fill(same, finished + current);
+        Arrays.fill(same, logTotal());
         return same;
+    }
+
+    /**
+     * For harm that may begin at any time, a wealth W stakes the part W / (W + cash) on a step. After i lost steps about cash / i is left, where
+     * staking all would leave a debt that grows with each. The part is known before the step, so the bet stays fair.
+     */
+    private double logTotal() {
+        return finished + switch (onset) {
+            case ANY_TIME -> Logs.add(finished + current, LOG_CASH) - Logs.add(finished, LOG_CASH);
+            case AT_ONCE -> current;
+        };
     }
 
     @Override
     public void newStep() {
-        finished += current;
+        finished = logTotal();
         current = 0;
         step.clear();
         pools.clear();
