@@ -10,7 +10,7 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
-import java.time.Duration;
+import io.althing.registry.evidence.SloWords;
 import io.althing.registry.rules.Policies;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,10 +73,15 @@ final class Suggestions {
                 .flatMap(vote -> {
                     List<Event.RegionAdvanced> steps = events(story, Event.RegionAdvanced.class)
                             .filter(step -> step.region().equals(vote.region())).toList();
-                    if (vote.basis().contains(", and so does stable")) {
+                    if (vote.basis().contains(SloWords.STABLE_TOO)) {
                         return Optional.of(new Suggestion(
                                 "In " + vote.region() + ", the stable version missed the slo too",
                                 "Look for a cause that both versions share, or set an slo in spec.analysis.metrics that the stable version meets"));
+                    }
+                    if (vote.basis().contains(SloWords.NOT_SHOWN_WORSE)) {
+                        return Optional.of(new Suggestion(
+                                "In " + vote.region() + ", the slo decided before " + version + " was shown to be worse than the stable version",
+                                "See whether the stable version failed too at that time; if so, look for a cause that both share"));
                     }
                     return steps.size() == 1 ? first(vote, steps.getFirst().weightBasisPoints()) : later(vote, steps);
                 });

@@ -26,16 +26,18 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is told afterwards of rollouts that really happened in a registry. */
 class HistoryResourceTest {
     private static final String HISTORY = "/v1/models/digits/history";
-    private static final String VOTE = "01JBBBBBBBBBBBBBBBBBBBBBB";
     @AutoClose
     private TestRegion region;
     private int votes;
@@ -119,9 +121,7 @@ class HistoryResourceTest {
     }
 
     private void passes(int seconds) {
-        for (int tick = 0; tick < 2 * seconds; tick++) {
-            region.propose(Town.CONTROLLER, new Command.Tick(500));
-        }
+        IntStream.range(0, 2 * seconds).forEach(tick -> region.propose(Town.CONTROLLER, new Command.Tick(500)));
     }
 
     private RollbackVoteId findsHarm(String rollout, Region place) {
@@ -129,7 +129,7 @@ class HistoryResourceTest {
     }
 
     private RollbackVoteId findsHarm(String rollout, Region place, RegionEvidence evidence, String basis) {
-        var vote = new RollbackVoteId(VOTE + votes++);
+        var vote = new RollbackVoteId("01JBBBBBBBBBBBBBBBBBBBBBB" + votes++);
         region.propose(Town.agent(place), new Command.OpenRollbackVote(vote, new RolloutId(rollout), place,
                 evidence, basis, Blob.of("[]".getBytes(StandardCharsets.UTF_8)),
                 new JournalRef("journal", votes), Town.signed(place)));
@@ -229,13 +229,13 @@ class HistoryResourceTest {
         assertThat(facts(postmortem(rollout))).isEmpty();
     }
 
-    @Test
-    void no_smaller_step_is_advised_if_stable_misses_the_slo_too() {
+    @ParameterizedTest
+    @CsvSource({"and so does stable, missed the slo too", "though it is not shown to be worse than stable, the slo decided"})
+    void no_smaller_step_is_advised_if_stable_may_miss_the_slo_too(String words, String fact) {
         String rollout = rollout("v2", "better");
         advance(rollout, Town.AP);
-        findsHarm(rollout, Town.AP, Papers.evidence(9, 4.7), "the canary misses the slo of 2 %, and so does stable");
-
-        assertThat(facts(postmortem(rollout))).containsExactly("In ap-south, the stable version missed the slo too");
+        findsHarm(rollout, Town.AP, Papers.evidence(9, 4.7), "the canary misses the slo of 2 %, " + words);
+        assertThat(facts(postmortem(rollout))).singleElement().asString().contains(fact);
     }
 
     @Test

@@ -216,7 +216,9 @@ public final class CanaryAnalysis {
     private Check judged(CheckCounts counts, Instant time, boolean silent) {
         Evidence evidence = evidence();
         Check.Totals totals = totals();
-        Verdict verdict = new VerdictRule(settings, evidence, totals, counts)
+        var recent = new ArrayList<>(counts.metrics());
+        metrics.values().forEach(metric -> recent.add(metric.ofStep()));
+        Verdict verdict = new VerdictRule(settings, evidence, totals, recent)
                 .verdict(new VerdictRule.Circumstances(ratio, MetricDoubts.unevenLabels(metrics.values()), lasted(time),
                         silent, waived));
         return new Check(time, counts, totals, verdict, evidence);

@@ -1,23 +1,30 @@
 package io.althing.canary;
 
-import java.util.Set;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.evidence.SloWords;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import org.apache.commons.math3.special.Beta;
 
 /**
  * The rule that turns evidence into a verdict: a broken comparison first, then harm, then safety, then the clock.
+ *
+ * @param recent each metric's counts of the step and of its last check
  */
-record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals totals, CheckCounts last) {
+record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals totals, List<MetricCounts> recent) {
 
     /** One in a thousand: how rarely a sound comparison may be called broken. */
     private static final LogWealth RATIO_BOUND = LogWealth.bound(1_000);
 
-    /** Standard deviations by which one check must miss an slo. Totals hide a breach that began late. */
+    /** Standard deviations by which stable must miss an slo, in the step or in its last check. */
     private static final double BEYOND_CHANCE = 3;
+
+    /** How rarely chance may give the canary so many of the failures, if it is to be blamed alone. */
+    private static final double RARELY = 0.01;
 
     /** What besides the evidence matters. */
     record Circumstances(SampleRatio ratio, Optional<String> unevenLabels, Duration elapsed, boolean silent,
@@ -122,14 +129,33 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
 
     /** Without it, the rollback of a canary that is no worse than stable looks like a mistake. */
     private String brokenSlo(MetricSettings metric, MetricCounts counts) {
-        return metric.limits().slo().flatMap(slo -> {
+        return metric.limits().slo().map(slo -> {
             double allowed = (metric.bad() == HarmDirection.INCREASE ? slo : BigDecimal.ONE.subtract(slo)).doubleValue();
-            boolean stableToo = misses(counts.stable(), allowed, 0) || last.metrics().stream()
-                    .anyMatch(check -> check.metric().equals(metric.name()) && misses(check.stable(), allowed, BEYOND_CHANCE));
-            return Optional.of("; the canary misses the slo of " + slo.movePointRight(2).stripTrailingZeros().toPlainString()
-                    + " %" + (stableToo ? ", and so does stable" : ""))
-                    .filter(words -> misses(counts.canary(), allowed, 0) || evidence.of(metric.name()).bySlo());
+            boolean inTotal = misses(counts.canary(), allowed, 0);
+            if (!inTotal && !evidence.of(metric.name()).bySlo()) {
+                return "";
+            }
+            return "; " + (inTotal ? "" : "in its latest checks ") + "the canary misses the slo of "
+                    + slo.movePointRight(2).stripTrailingZeros().toPlainString() + " %"
+                    + besideStable(counts, allowed);
         }).orElse("");
+    }
+
+    private String besideStable(MetricCounts counts, double allowed) {
+        List<MetricCounts> lately = recent.stream().filter(each -> each.metric().equals(counts.metric())).toList();
+        if (counts.stable().n() == 0 || lately.stream().anyMatch(VerdictRule::plainlyWorse)) {
+            return "";
+        }
+        return lately.stream().anyMatch(each -> misses(each.stable(), allowed, BEYOND_CHANCE))
+                ? SloWords.STABLE_TOO
+                : SloWords.NOT_SHOWN_WORSE;
+    }
+
+    /** By the binomial tail of the canary's part of all failures. An slo often decides before the comparison's own evidence has grown. */
+    private static boolean plainlyWorse(MetricCounts counts) {
+        double share = counts.canary().n() / (double) (counts.canary().n() + counts.stable().n());
+        return counts.canary().bad() > 0
+                && Beta.regularizedBeta(share, counts.canary().bad(), counts.stable().bad() + 1.0) < RARELY;
     }
 
     private static boolean misses(ArmCounts arm, double allowed, double deviations) {
