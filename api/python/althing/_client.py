@@ -359,7 +359,7 @@ def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:
     if refusal.type == "request-id-reused":
         return (
             f"the key {key!r} was used for another change, or with other files, examples, metrics or lineage. Two exports of"
-            " one model can differ, so keep the file. Use the earlier version, or register this one under another name and key"
+            " one model can differ, so keep the file, and its name. Use the earlier version, or register this one under another name and key"
         )
     # the registry counts them in the order of their names
     place = re.fullmatch(r"(metrics|lineage\.parameters)\[(\d+)\]", refusal.field)
@@ -369,17 +369,21 @@ def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:
     return str(refusal).replace(refusal.field, f"{place[1]}[{names[int(place[2])][:80]!r}]")
 
 
+def _trimmed(value: Any) -> Any:
+    """subprocess.check_output gives bytes or text with a line end."""
+    value = value.value if isinstance(value, Enum) else value
+    value = value.decode(errors="replace") if isinstance(value, bytes) else value
+    return value.strip() if isinstance(value, str) else value
+
+
 def _lineage(model: str, lineage: Mapping[str, Any]) -> Json:
-    # subprocess.check_output gives bytes or text with a line end
-    fields: Json = {name: each.decode(errors="replace") if isinstance(each, bytes) else each for name, each in _given(**lineage).items()}
-    fields = {name: each.value if isinstance(each, Enum) else each for name, each in fields.items()}
+    fields: Json = {name: _trimmed(each) for name, each in _given(**lineage).items()}
     fields.update({name: _version(model, fields[name]) for name in ("parent", "base") if isinstance(fields.get(name), Version)})
-    fields = {name: each.strip() if isinstance(each, str) else each for name, each in fields.items()}
     parameters = fields.pop("parameters", {})
     lists: Json = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
     lists = {name: [items] if isinstance(items, (str, Version)) else items for name, items in lists.items()}
     lists = {
-        name: sorted(f"{each.model}:{each.version}" if isinstance(each, Version) else each for each in items)
+        name: sorted(f"{each.model}:{each.version}" if isinstance(each, Version) else _trimmed(each) for each in items)
         for name, items in lists.items()
     }
     return {**_values.texts(fields), **lists, "parameters": _values.texts(parameters)}

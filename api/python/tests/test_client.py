@@ -356,6 +356,7 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.InvalidInput, self.client.start_rollout, "another", version)
         self.assertEqual("v1", self.client.version(self.model, version).version)
         self.assertEqual([f"{self.model}:v1"], _client._lineage("ensemble", {"components": [version]})["components"])
+        self.assertEqual(["a:1", "b:2"], _client._lineage("ensemble", {"features": [b"b:2\n", "a:1\n"]})["features"])
         rollout = self.client.start_rollout(self.model, version, regions=[US["region"]])
         told = []
         self.assertRaises(althing.TimedOut, self.client.watch, rollout, timeout=0, progress=told.append)
