@@ -689,12 +689,14 @@ function failure(answer, said, unsettled) {
 
 async function signOut(button) {
   if (button.textContent === 'Sign in') { location.href = `/console/signin?next=${encodeURIComponent(location.pathname + location.search)}`; return; }
+  // the browser's own question would come after the sign-in has ended
+  if (!dispatchEvent(new Event('beforeunload', {cancelable: true})) && !confirm('Sign out, and lose what you have not sent?')) return;
   content.dataset.still = 'yes';
   // behind a proxy that changes Host, only the type tells the node that its own page asks
   const answer = await fetch('/console/signout', {
     method: 'POST', headers: {'Content-Type': 'application/json'}, signal: AbortSignal.timeout(PATIENCE),
   }).catch(() => undefined);
-  if (answer?.ok && answer.url.endsWith('/console/signin')) { location.href = '/console/signin'; return; }
+  if (answer?.ok && answer.url.endsWith('/console/signin')) { dispatchEvent(new Event('signed-out')); location.href = '/console/signin'; return; }
   delete content.dataset.still;
   button.textContent = 'Sign out failed; try again';
 }

@@ -74,6 +74,7 @@ function onSubmit(act, {keepsDraft} = {}) {
   let unsent = false;
   form.addEventListener('input', () => { unsent = !keepsDraft; });
   form.querySelector('.actions a')?.addEventListener('click', () => { unsent = false; });
+  addEventListener('signed-out', () => { unsent = false; });
   addEventListener('beforeunload', leaving => { if (unsent) leaving.preventDefault(); });
   // the first click of a double click may have raised a question that nobody has read yet
   form.addEventListener('click', event => { if (event.detail > 1 && event.target.matches('button:not([type])')) event.preventDefault(); });
@@ -208,6 +209,21 @@ function fillWarning(schema, onnx) {
     .map(([, , wanted]) => `Agents may not take the fill "${fill}" of ${name} as ${datatype}; write ${wanted}.`)).join(' ');
 }
 
+// Only what is certain without running the file: it may declare too few dimensions, and agents take an unsigned datatype for the signed one.
+function fileWarning(typed, own) {
+  const signed = tensor => String(tensor.datatype).replace(/^U/, '');
+  const faults = ['inputs', 'outputs'].flatMap(side => [typed?.[side]].flat().filter(Boolean).flatMap(tensor => {
+    const real = own[side].find(({name}) => name === tensor.name);
+    if (!real) return `its ${side} are ${own[side].map(({name}) => name).join(', ')}, not ${tensor.name}`;
+    if (real.datatype && signed(real) !== signed(tensor)) return `its ${real.name} is ${real.datatype}`;
+    const differs = side === 'inputs' && real.shape?.some((length, i) => length >= 0 && tensor.shape?.[i] >= 0 && length !== tensor.shape[i]);
+    return differs ? `its ${real.name} has the shape [${real.shape.join(', ')}]` : [];
+  }));
+  const left = own.inputs.find(({name}) => ![typed?.inputs].flat().some(tensor => tensor?.name === name));
+  const first = faults[0] ?? (left && `it also needs the input ${left.name}`);
+  return first && `Agents refuse a file whose inputs and outputs are not as written: ${first}. Export the model again to change them.`;
+}
+
 // Chromium reads no file that has changed since it was chosen.
 function unreadable(file) {
   throw new Error(`${file.name} cannot be read; it may have changed. Choose it again`);
@@ -307,9 +323,9 @@ async function newVersion() {
     return {name, format, digest, size: file.size};
   }
 
-  // What cannot be asked now is left to the registration.
   async function requireSameModel() {
     const {status, said} = await ask('GET', `/v1/models/${model}?consistency=local`);
+    if (!status) throw new Error(`This node gave no answer, so the version was not sent. ${AGAIN}, or open the console of another region`);
     if (status === 404) throw new Error(`${model} was renamed or deleted since you opened the page. Copy what you typed, and reload the page`);
     if (status === 200 && said && Date.parse(said.createdAt) !== Number(created)) {
       throw new Error(`Another model has taken the name ${model} since you opened the page. To register the version there, reload the page`);
@@ -319,10 +335,10 @@ async function newVersion() {
   const judged = schema => ask('POST', `/console/models/${model}/register/check`, schema);
 
   // Asks once about each warning, and leaves the field as it is.
-  async function requireFit(schema) {
+  async function requireFit(schema, own) {
     const {status, said} = await judged(schema);
     if ([400, 422].includes(status)) throw refusal(status, said);
-    const whole = [fillWarning(schema, isOnnx()), said?.warning ?? 'This node does not say whether the inputs and outputs fit what is served.'].filter(Boolean).join(' ');
+    const whole = [own && fileWarning(schema, own), fillWarning(schema, isOnnx()), said?.warning ?? 'This node does not say whether the inputs and outputs fit what is served.'].filter(Boolean).join(' ');
     if (!whole || whole === questioned) return;
     questioned = whole;
     throw new Error(`${whole} ${AGAIN} to register it all the same`);
@@ -362,7 +378,7 @@ async function newVersion() {
       base: field('base'), features: items('features'), components: items('components')};
     const lineage = Object.fromEntries(Object.entries(told).filter(([, value]) => value?.length));
     const body = {version, description: field('description'), ioSchema: typedSchema(), metrics: pairs('metrics'), lineage: {...lineage, parameters: pairs('parameters')}};
-    const {file, missing} = isOnnx() ? await inspect() : {};
+    const {file, missing, schema} = isOnnx() ? await inspect() : {};
     if (missing) throw new Error(`${file.name} keeps weights in ${missing}; choose both files${missing.includes('/') ? ' with althing version register, since a browser sends no folders' : ''}`);
     const [examples] = form.elements.examples.files;
     if (examples && [...form.elements.files.files].some(each => each.name === EXAMPLES)) throw new Error(`The examples are stored as ${EXAMPLES}, and one of the model's files has that name; choose it only once`);
@@ -374,13 +390,13 @@ async function newVersion() {
     if (known.status >= 400 && known.status < 500 && known.status !== 404) throw refusal(known.status, known.said);
     await requireSizes();
     if (!unsettled.open) await requireAcceptable(body);
-    await requireFit(body.ioSchema);
+    await requireFit(body.ioSchema, schema);
     try {
       const artifacts = [];
       for (const each of form.elements.files.files) artifacts.push(await store(each, each.name, field('format')));
       if (examples) artifacts.push(await store(examples, EXAMPLES, 'json'));
       await requireSameModel();
-      await requireFit(body.ioSchema);
+      await requireFit(body.ioSchema, schema);
       await change('POST', `/v1/models/${model}/versions`, {...body, artifacts});
     } finally {
       progress('', 0, 0);

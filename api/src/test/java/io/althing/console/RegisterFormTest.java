@@ -128,6 +128,46 @@ class RegisterFormTest {
     }
 
     @Test
+    void inputs_that_contradict_the_file_raise_a_question_and_a_silent_node_ends_the_try(@TempDir Path data,
+            @TempDir Path profile) throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            fillIn(region, browser, data);
+            browser.type("[name=format]", "onnx");
+            browser.choose("[name=files]",
+                    Path.of("../region-agent/src/test/resources/graphs/echo.onnx").toAbsolutePath().normalize());
+            browser.await("document.body.innerText.includes('Read from echo.onnx')");
+            String read = browser.value("document.forms.register.ioSchema.value").asText();
+
+            browser.type("[name=ioSchema]", read.replace("\"x\"", "\"input\""));
+            assertThat(tried(browser)).contains("its inputs are x, not input");
+            browser.type("[name=ioSchema]", read.replace("BYTES", "FP32"));
+            assertThat(tried(browser)).contains("its x is BYTES");
+            assertThat(tried(browser)).contains("no such version");
+
+            browser.value("window.fetch = () => Promise.reject(); true");
+            assertThat(tried(browser)).contains("gave no answer, so the version was not sent");
+        }
+    }
+
+    @Test
+    void signing_out_of_a_filled_form_asks_while_the_sign_in_still_holds(@TempDir Path data, @TempDir Path profile)
+            throws Exception {
+        try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
+                var browser = Chromium.started(profile)) {
+            fillIn(region, browser, data);
+            browser.value("window.confirm = () => { window.asked = true; return false; }; document.forms.register.dispatchEvent(new Event('input'))");
+            browser.press("Sign out");
+            browser.await("window.asked");
+            assertThat(browser.value("fetch('/v1/models').then(answer => answer.status)").asInt()).isEqualTo(200);
+
+            browser.value("window.confirm = () => true; true");
+            browser.press("Sign out");
+            browser.await("location.pathname === '/console/signin'");
+        }
+    }
+
+    @Test
     void examples_that_no_agent_reads_are_refused(@TempDir Path data, @TempDir Path profile) throws Exception {
         try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
                 var browser = Chromium.started(profile)) {
