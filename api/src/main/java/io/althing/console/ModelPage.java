@@ -226,7 +226,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     public List<String> origin(ModelVersion version) {
         Lineage lineage = version.lineage();
         var words = new ArrayList<String>();
-        lineage.parent().ifPresent(parent -> words.add("version " + parent));
+        lineage.parent().ifPresent(parent -> words.add("parent " + parent));
         lineage.base().ifPresent(base -> words.add("base " + base));
         lineage.allComponents().forEach(part -> words.add("component " + part));
         lineage.allFeatures().forEach(set -> words.add("features " + set));

@@ -79,6 +79,12 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         return Stream.of(Standing.values()).map(Words::of).toList();
     }
 
+    /** The address of the same search with the rollouts of models that had the name before, if it leaves those out. */
+    public Optional<String> withNamesakes() {
+        return search.get("model").filter(model -> search.get("former").isEmpty() && search.get("owner").isEmpty())
+                .map(model -> search.with("former", "true"));
+    }
+
     /** What to ask the log for. */
     private AuditSearch.Query query() {
         if (search.get("state").filter(state -> !states().contains(state)).isPresent()) {

@@ -147,7 +147,12 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
 
     /** The address of the same search from another beginning. */
     String next(Object start) {
-        var address = new StringBuilder(path + "?from=" + encoded(start.toString()));
+        return with("from", start.toString());
+    }
+
+    /** The address of the same search with one more parameter. */
+    String with(String parameter, String text) {
+        var address = new StringBuilder(path + '?' + parameter + '=' + encoded(text));
         new TreeMap<>(wanted).forEach((name, value) -> address.append('&' + name + '=' + encoded(value)));
         return address.toString();
     }
