@@ -80,7 +80,8 @@ final class Suggestions {
                     }
                     if (vote.basis().contains(SloWords.NOT_SHOWN_WORSE)) {
                         return Optional.of(new Suggestion(
-                                "In " + vote.region() + ", the slo decided before " + version + " was shown to be worse than the stable version",
+                                "In " + vote.region() + ", the slo decided before " + version
+                                        + " was shown to be worse than the stable version",
                                 "See whether the stable version failed too at that time; if so, look for a cause that both share"));
                     }
                     return steps.size() == 1 ? first(vote, steps.getFirst().weightBasisPoints()) : later(vote, steps);

@@ -71,14 +71,15 @@ class PolicyEditorTest {
     }
 
     private static void requireOwnProposalWithoutAnswerIsKnown(Chromium browser) throws Exception {
-        browser.value("""
-                window.proposed = 'mine';
-                window.fetch = async (path, {method, body}) => {
-                  const {text} = JSON.parse(body);
-                  if (method === 'POST') return Response.json({faults: [], warnings: [], changes: [], proposal: {text}, typed: text, proposed});
-                  proposed = text;
-                  throw new Error();
-                }; true""");
+        browser.value(
+                """
+                        window.proposed = 'mine';
+                        window.fetch = async (path, {method, body}) => {
+                          const {text} = JSON.parse(body);
+                          if (method === 'POST') return Response.json({faults: [], warnings: [], changes: [], proposal: {text}, typed: text, proposed});
+                          proposed = text;
+                          throw new Error();
+                        }; true""");
         for (String text : List.of("first", "second")) {
             browser.value("document.querySelector('[name=text]').value = '" + text + "'");
             browser.press("Propose");

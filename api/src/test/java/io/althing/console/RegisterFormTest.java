@@ -118,7 +118,8 @@ class RegisterFormTest {
             assertThat(tried(browser)).contains("no such version");
             assertThat(region.artifacts().find(Sha256.of(Files.readAllBytes(model)))).isPresent();
 
-            browser.value("Object.defineProperty(document.querySelector('[name=files]').files[0], 'size', {value: 1}); true");
+            browser.value(
+                    "Object.defineProperty(document.querySelector('[name=files]').files[0], 'size', {value: 1}); true");
             assertThat(tried(browser)).as("grown, as Firefox shows it").contains("model.pkl cannot be read");
 
             browser.choose("[name=files]", model);
@@ -156,7 +157,8 @@ class RegisterFormTest {
         try (TestRegion region = TestRegion.closed(data, store -> store, Settings.on("127.0.0.1", 0));
                 var browser = Chromium.started(profile)) {
             fillIn(region, browser, data);
-            browser.value("window.confirm = () => { window.asked = true; return false; }; document.forms.register.dispatchEvent(new Event('input'))");
+            browser.value(
+                    "window.confirm = () => { window.asked = true; return false; }; document.forms.register.dispatchEvent(new Event('input'))");
             browser.press("Sign out");
             browser.await("window.asked");
             assertThat(browser.value("fetch('/v1/models').then(answer => answer.status)").asInt()).isEqualTo(200);

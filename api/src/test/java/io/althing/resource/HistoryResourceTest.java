@@ -230,7 +230,7 @@ class HistoryResourceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"and so does stable, missed the slo too", "though it is not shown to be worse than stable, the slo decided"})
+    @CsvSource({"and so does stable, slo too", "though it is not shown to be worse than stable, slo decided"})
     void no_smaller_step_is_advised_if_stable_may_miss_the_slo_too(String words, String fact) {
         String rollout = rollout("v2", "better");
         advance(rollout, Town.AP);

@@ -136,11 +136,12 @@ final class UnfreezeCommand implements Callable<Integer> {
             return Optional.of(theirs.getFirst());
         }
         // a freeze may name a model that was deleted since
-        List<String> listed = all.stream().flatMap(each -> each.path("models").valueStream()).map(JsonNode::asText).toList();
+        List<String> listed = all.stream().flatMap(each -> each.path("models").valueStream()).map(JsonNode::asText)
+                .toList();
         models.stream().filter(name -> !listed.contains(name)).forEach(name -> requireModel(client, name));
         if (theirs.isEmpty() && !models.isEmpty()) {
             throw UserError.notNow(ExitCode.USAGE, "no freeze holds " + String.join(", ", models)
-                        + "; `althing freeze --list` shows the freezes");
+                    + "; `althing freeze --list` shows the freezes");
         }
         if (models.isEmpty()) {
             throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID`:\n"

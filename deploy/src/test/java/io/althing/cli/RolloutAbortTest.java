@@ -118,9 +118,11 @@ class RolloutAbortTest {
 
     @Test
     void a_start_stands_if_the_reads_after_it_fail() {
-        us.answer("POST /v1/rollouts", 201, ROLLOUT.replace("aborted", "monitoring")).answer("GET /v1/rollouts/" + ID, 401, "{}");
+        us.answer("POST /v1/rollouts", 201, ROLLOUT.replace("aborted", "monitoring")).answer("GET /v1/rollouts/" + ID,
+                401, "{}");
 
-        assertThat(run("rollout", "start", "m", "v2")).contains("could not be read whether a region has rolled it back");
+        assertThat(run("rollout", "start", "m", "v2"))
+                .contains("could not be read whether a region has rolled it back");
     }
 
     @Test

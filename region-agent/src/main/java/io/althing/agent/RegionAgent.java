@@ -302,7 +302,8 @@ public final class RegionAgent implements AutoCloseable {
                 .map(analysis -> new AgentStatus.Analysis(
                         session.view().map(analysis.state()::shown).orElseGet(analysis::state),
                         local.wentBack(analysis.subject().rollout()),
-                        analysis.path(), analysis.metrics(), analysis.differences(), analyses.warnings(analysis).shown(),
+                        analysis.path(), analysis.metrics(), analysis.differences(),
+                        analyses.warnings(analysis).shown(),
                         parts.observations().shares(analysis.subject().model(), analysis.subject().rollout())))
                 .sorted(Comparator.comparing(a -> a.state().rollout())).toList();
         return new AgentStatus(settings.region(), now.wall(), link, session.view().map(RegionView::index).orElse(0L),

@@ -109,11 +109,13 @@ public final class StatusPage {
                     .put("estimate", Math.clamp(effect.estimateValue(), -cap, cap))
                     .put("low", Math.clamp(effect.lowValue(), -cap, cap))
                     .put("high", Math.clamp(effect.highValue(), -cap, cap))
-                    .put("tooFewUsers", analysis.differences().stream().anyMatch(same -> same.rule().equals(metric.rule()) && Signals.unsettled(same))));
+                    .put("tooFewUsers", analysis.differences().stream()
+                            .anyMatch(same -> same.rule().equals(metric.rule()) && Signals.unsettled(same))));
         }
         outlook(node, analysis.outlook());
         ObjectNode signals = node.putObject("signals");
-        Signals.of(analysis.differences(), analysis.outlook()).forEach((signal, words) -> signals.put(word(signal), words));
+        Signals.of(analysis.differences(), analysis.outlook())
+                .forEach((signal, words) -> signals.put(word(signal), words));
     }
 
     private static List<AgentStatus.Point> thinned(List<AgentStatus.Point> path, int most) {

@@ -130,7 +130,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     /** Without it, the rollback of a canary that is no worse than stable looks like a mistake. */
     private String brokenSlo(MetricSettings metric, MetricCounts counts) {
         return metric.limits().slo().map(slo -> {
-            double allowed = (metric.bad() == HarmDirection.INCREASE ? slo : BigDecimal.ONE.subtract(slo)).doubleValue();
+            double allowed = (metric.bad() == HarmDirection.INCREASE ? slo : BigDecimal.ONE.subtract(slo))
+                    .doubleValue();
             boolean inTotal = misses(counts.canary(), allowed, 0);
             if (!inTotal && !evidence.of(metric.name()).bySlo()) {
                 return "";
