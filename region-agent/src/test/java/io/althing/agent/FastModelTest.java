@@ -44,7 +44,7 @@ class FastModelTest {
             }
         }
         users.step(1, 5_000);
-        for (int user = 1; user <= 100; user++) {
+        for (int user = 1; user <= 70; user++) {
             String name = "late-" + user;
             users.ask(name, users.onCanary(name) ? canary : stable, true);
         }

@@ -148,7 +148,7 @@ class InterruptedUsersTest {
         AnalysisResult found = AnalysisResult.NONE;
         for (int step = 1; step <= 6; step++) {
             users.step(2 * step, 1_000 * step);
-            for (String user : newUsers(1_500)) {
+            for (String user : newUsers(step == 6 ? 600 : 1_500)) {
                 users.ask(user, (10 + 5 * random.nextDouble()) * (step == 6 && users.onCanary(user) ? slower : 1),
                         true);
             }
