@@ -155,8 +155,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     /** By the binomial tail of the canary's part of all failures. An slo often decides before the comparison's own evidence has grown. */
     private static boolean plainlyWorse(MetricCounts counts) {
         double share = counts.canary().n() / (double) (counts.canary().n() + counts.stable().n());
-        return counts.canary().bad() > 0
-                && Beta.regularizedBeta(share, counts.canary().bad(), counts.stable().bad() + 1.0) < RARELY;
+        double failures = (double) counts.canary().bad();
+        return failures > 0 && Beta.regularizedBeta(share, failures, counts.stable().bad() + 1.0) < RARELY;
     }
 
     private static boolean misses(ArmCounts arm, double allowed, double deviations) {
