@@ -139,8 +139,9 @@ final class Signals {
                 .filter(within -> within > 0)
                 .orElseGet(() -> allowed(metric));
         double stable = Math.abs(stable(metric));
+        boolean harmIsRare = (metric.rule().bad() == MetricRule.Bad.INCREASE) == (stable < 0.5);
         double tenth = metric.rule().kind() == MetricRule.Kind.RATE
-                ? Math.max(SMALLEST_LARGE_RATE, Math.min(stable, 1 - stable) / 10)
+                ? Math.max(harmIsRare ? SMALLEST_LARGE_RATE : 0, Math.min(stable, 1 - stable) / 10)
                 : stable / 10;
         return estimatedBeyond(metric, margin > 0 ? margin : tenth);
     }

@@ -107,6 +107,18 @@ class MetricWordsTest {
     }
 
     @Test
+    void the_whole_loss_of_a_rare_conversion_is_large() {
+        var rule = new MetricRule("bought", MetricRule.Kind.RATE, Optional.empty(), MetricRule.Bad.DECREASE,
+                Optional.empty(), Optional.empty(), Optional.empty(), BigDecimal.ONE, Optional.empty(),
+                MetricRule.Mode.MINOR);
+        var lost = new AgentStatus.Metric(rule,
+                new MetricCounts("bought", ArmCounts.rate(4_000, 4_000), ArmCounts.rate(12_000, 11_990)),
+                Optional.of(new Effect(-800_000, -1_900_000, 700_000)), false);
+
+        assertThat(figures(List.of(lost))).endsWith("too few users to tell");
+    }
+
+    @Test
     void the_bad_one_of_many_metrics_is_not_cut_off() {
         assertThat(figures(IntStream.rangeClosed(1, 40)
                 .mapToObj(number -> errors("errors_" + number, number == 40 ? 15 : 1, points(2), Optional.empty()))
