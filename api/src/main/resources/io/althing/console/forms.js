@@ -73,7 +73,7 @@ async function change(method, path, body, condition) {
 function onSubmit(act, {keepsDraft} = {}) {
   let unsent = false;
   form.addEventListener('input', () => { unsent = !keepsDraft; });
-  form.querySelector('.actions a')?.addEventListener('click', () => { unsent = false; });
+  form.querySelector('.actions a')?.addEventListener('click', ({ctrlKey, metaKey, shiftKey, altKey}) => { unsent &&= ctrlKey || metaKey || shiftKey || altKey; });
   addEventListener('signed-out', () => { unsent = false; });
   addEventListener('beforeunload', leaving => { if (unsent) leaving.preventDefault(); });
   // the first click of a double click may have raised a question that nobody has read yet
@@ -209,19 +209,20 @@ function fillWarning(schema, onnx) {
     .map(([, , wanted]) => `Agents may not take the fill "${fill}" of ${name} as ${datatype}; write ${wanted}.`)).join(' ');
 }
 
-// Only what is certain without running the file: it may declare too few dimensions, and agents take an unsigned datatype for the signed one.
+// A file may declare too few dimensions of an output, and agents take an unsigned datatype for the signed one.
 function fileWarning(typed, own) {
   const signed = tensor => String(tensor.datatype).replace(/^U/, '');
   const faults = ['inputs', 'outputs'].flatMap(side => [typed?.[side]].flat().filter(Boolean).flatMap(tensor => {
     const real = own[side].find(({name}) => name === tensor.name);
     if (!real) return `its ${side} are ${own[side].map(({name}) => name).join(', ')}, not ${tensor.name}`;
     if (real.datatype && signed(real) !== signed(tensor)) return `its ${real.name} is ${real.datatype}`;
-    const differs = side === 'inputs' && real.shape?.some((length, i) => length >= 0 && tensor.shape?.[i] >= 0 && length !== tensor.shape[i]);
+    const differs = real.shape && ((side === 'inputs' && real.shape.length !== tensor.shape?.length)
+      || real.shape.some((length, i) => length >= 0 && tensor.shape?.[i] >= 0 && length !== tensor.shape[i]));
     return differs ? `its ${real.name} has the shape [${real.shape.join(', ')}]` : [];
   }));
   const left = own.inputs.find(({name}) => ![typed?.inputs].flat().some(tensor => tensor?.name === name));
   const first = faults[0] ?? (left && `it also needs the input ${left.name}`);
-  return first && `Agents refuse a file whose inputs and outputs are not as written: ${first}. Export the model again to change them.`;
+  return first && `The file declares something else: ${first}. An edit here does not change the model, and agents refuse a version that is not as written.`;
 }
 
 // Chromium reads no file that has changed since it was chosen.

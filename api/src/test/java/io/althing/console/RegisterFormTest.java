@@ -142,6 +142,8 @@ class RegisterFormTest {
 
             browser.type("[name=ioSchema]", read.replace("\"x\"", "\"input\""));
             assertThat(tried(browser)).contains("its inputs are x, not input");
+            browser.type("[name=ioSchema]", read.replace("[-1]", "[-1,1]"));
+            assertThat(tried(browser)).contains("its x has the shape [-1]");
             browser.type("[name=ioSchema]", read.replace("BYTES", "FP32"));
             assertThat(tried(browser)).contains("its x is BYTES");
             assertThat(tried(browser)).contains("no such version");
