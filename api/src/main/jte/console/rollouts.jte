@@ -25,9 +25,10 @@
 @elseif(!page.fault().isEmpty())<p class="bad" role="alert">${page.fault()}</p>
 @elseif(page.next().isPresent() || !page.unread().isEmpty())<p class="empty">None among the rollouts searched so far.</p>
 @elseif(page.search().from().isPresent())<p class="empty">No older rollout.</p>
-@elseif(!page.search().wanted().isEmpty())<p class="empty">No rollout matches.@if(page.withNamesakes().isPresent()) <a href="${page.withNamesakes().get()}">Include earlier models of this name</a>@endif</p>
+@elseif(!page.search().wanted().isEmpty())<p class="empty">No rollout matches.</p>
 @else<p class="empty">No rollout yet. Choose one of the <a href="/console/models">models</a>, and press "Roll out" beside a version.</p>
 @endif
+@if(page.withFormer().isPresent())<p>An earlier model had this name. <a href="${page.withFormer().get()}">Include its rollouts</a></p>@endif
 @if(!page.unread().isEmpty())<p class="band" role="alert">Older rollouts cannot be listed: ${page.unread()}. The overview shows those that are under way.</p>@endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">Older rollouts</a></p>@endif</section>
 `)

@@ -41,9 +41,10 @@ import java.util.stream.Stream;
  * @param next the address of the next page; a page looks at a bounded number of rollouts, so it may be short and still have one
  * @param fault what is wrong with the search; empty if nothing is
  * @param unread why older rollouts cannot be listed; empty if they can
+ * @param withFormer the address of the same search with the rollouts of models that had the name before, if it has left any out
  */
 public record RolloutList(PageLayout layout, Search search, List<String> regions, List<Line> rollouts,
-        Optional<String> next, String fault, String unread) {
+        Optional<String> next, String fault, String unread, Optional<String> withFormer) {
     static final List<String> FIELDS = List.of("q", "model", "version", "region", "state", "owner", "since", "until",
             "former");
     private static final int PAGE = 50;
@@ -56,8 +57,11 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         rollouts = List.copyOf(rollouts);
     }
 
-    /** @param quarantine why the version of a rollout that succeeded or was aborted is quarantined by now */
-    public record Line(Rollout rollout, Optional<String> title, Optional<String> quarantine) {}
+    /**
+     * @param quarantine why the version of a rollout that succeeded or was aborted is quarantined by now
+     * @param former whether another model has taken the name since
+     */
+    public record Line(Rollout rollout, Optional<String> title, Optional<String> quarantine, boolean former) {}
 
     /** What one can filter by. A rollback goes through several states, and whoever looks for it should not have to know the last. */
     public enum Standing {
@@ -79,12 +83,6 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         return Stream.of(Standing.values()).map(Words::of).toList();
     }
 
-    /** The address of the same search with the rollouts of models that had the name before, if it leaves those out. */
-    public Optional<String> withNamesakes() {
-        return search.get("model").filter(model -> search.get("former").isEmpty() && search.get("owner").isEmpty())
-                .map(model -> search.with("former", "true"));
-    }
-
     /** What to ask the log for. */
     private AuditSearch.Query query() {
         if (search.get("state").filter(state -> !states().contains(state)).isPresent()) {
@@ -101,7 +99,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     /** The form alone. */
     static RolloutList of(RegistryState state, Search search, PageLayout layout) {
-        return new RolloutList(layout, search, ModelList.regions(state), List.of(), Optional.empty(), "", "");
+        return new RolloutList(layout, search, ModelList.regions(state), List.of(), Optional.empty(), "", "",
+                Optional.empty());
     }
 
     /** A copy with the rollouts that the search leads to. Blocks. */
@@ -110,7 +109,8 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         try {
             query = query();
         } catch (ProblemException wrong) {
-            return new RolloutList(layout, search, regions, List.of(), Optional.empty(), wrong.problem().detail(), "");
+            return new RolloutList(layout, search, regions, List.of(), Optional.empty(), wrong.problem().detail(), "",
+                    Optional.empty());
         }
         RolloutList list = searched(query, log, store);
         // a page of the search fails as a whole, with the newer entries that it had found
@@ -130,7 +130,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                         .collect(Collectors.toMap(EntryRecord::index, entry -> wanted(state, entry)))).join().value();
                 for (EntryRecord entry : page.entries()) {
                     List<Line> more = lines.getOrDefault(entry.index(), List.of());
-                    if (!more.isEmpty() && found.size() >= PAGE) {
+                    if (!more.isEmpty() && found.stream().filter(this::shown).count() >= PAGE) {
                         return with(found, Optional.of(entry.index()), "");
                     }
                     found.addAll(more);
@@ -146,16 +146,24 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
         }
     }
 
-    private RolloutList with(List<Line> found, Optional<Long> start, String why) {
+    private boolean shown(Line line) {
+        return !line.former() || search.get("model").isEmpty() || search.text("former").equals("true");
+    }
+
+    private RolloutList with(List<Line> all, Optional<Long> start, String why) {
+        List<Line> found = all.stream().filter(this::shown).toList();
         Stream<String> listed = found.stream().flatMap(line -> line.rollout().scope().stream()).map(Region::value);
         return new RolloutList(layout, search, Stream.concat(regions.stream(), listed).distinct().sorted().toList(),
-                found, start.map(search::next), "", why);
+                found, start.map(search::next), "", why,
+                found.size() < all.size() ? Optional.of(search.with("former", "true")) : Optional.empty());
     }
 
     private List<Line> wanted(RegistryState state, EntryRecord entry) {
         return entry.derived(REQUESTS).stream().flatMap(id -> state.get(Table.ROLLOUTS, id).stream())
                 .filter(rollout -> fits(state, rollout))
-                .map(rollout -> new Line(rollout, rollout.model().title(state), quarantine(state, rollout)))
+                .map(rollout -> new Line(rollout, rollout.model().title(state), quarantine(state, rollout),
+                        state.get(Table.MODELS, rollout.model().value()).filter(model -> !belongs(rollout, model))
+                                .isPresent()))
                 .toList();
     }
 
@@ -184,7 +192,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                         .anyMatch(each -> Words.of(each).equals(words) && (each.states.contains(rollout.state())
                                 || (each == Standing.ROLLED_BACK
                                         && (quarantine(state, rollout).isPresent() || leftRegion(state, rollout))))))
-                && fitsModel(state, rollout);
+                && fitsOwner(state, rollout);
     }
 
     /** Whether the chosen region has left a rollout that went on without it. An abort takes all the others out, at its own revision. */
@@ -226,13 +234,9 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
                         .collect(Collectors.joining(" "));
     }
 
-    private boolean fitsModel(RegistryState state, Rollout rollout) {
-        if ((search.get("model").isEmpty() || search.text("former").equals("true")) && search.get("owner").isEmpty()) {
-            return true;
-        }
-        return state.get(Table.MODELS, rollout.model().value())
-                .map(model -> belongs(rollout, model) && search.finds("owner", model.owner()))
-                .orElse(search.get("owner").isEmpty());
+    private boolean fitsOwner(RegistryState state, Rollout rollout) {
+        return search.get("owner").isEmpty() || state.get(Table.MODELS, rollout.model().value())
+                .filter(model -> belongs(rollout, model) && search.finds("owner", model.owner())).isPresent();
     }
 
     /** A rollout that is older than the model belongs to another one, which had the name before. */

@@ -192,6 +192,7 @@ class ListsTest {
         }
         assertThat(page("/console/models/figures/versions/v1")).contains("as digits v1",
                 "/console/rollouts?model=digits&amp;version=v1&amp;former=true");
+        assertThat(page("/console/rollouts?model=figures")).doesNotContain("An earlier model");
         assertThat(page("/console/rollouts?model=digits")).contains("/console/rollouts?former=true&amp;model=digits");
         assertThat(listed("/console/rollouts?model=digits&version=v1&former=true")).containsExactly(FIRST);
     }
