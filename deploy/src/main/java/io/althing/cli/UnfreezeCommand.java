@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
@@ -61,8 +62,7 @@ final class UnfreezeCommand implements Callable<Integer> {
                 : underWay(client, id.get(), Stream.concat(names.stream(), segments.stream()).toList());
         ObjectNode body = JsonNodes.object().put("reason", reason);
         names.forEach(body.withArray("models")::add);
-        JsonNode left = client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id.get() + "/lift", body)
-                .withKey(UUID.randomUUID().toString())).json();
+        JsonNode left = lift(client, id.get(), body);
         unnamed.ifPresent(found -> cluster.progress("this was " + FreezeCommand.line(found)));
         rollouts.forEach(cluster::progress);
         String lifted = "freeze " + id.get() + " is lifted"
@@ -73,6 +73,18 @@ final class UnfreezeCommand implements Callable<Integer> {
             FreezeCommand.print(json, out);
 
         });
+    }
+
+    private static JsonNode lift(ApiClient client, String id, ObjectNode body) {
+        try {
+            return client.need(ApiRequest.post(FreezeCommand.PATH + "/" + id + "/lift", body)
+                    .withKey(UUID.randomUUID().toString())).json();
+        } catch (ApiProblemException refused) {
+            throw refused.problem().rule().equals("not-frozen") && body.path("models").size() > 1
+                    ? refused.saying(
+                            refused.problem().detail() + ". Nothing was lifted; repeat the command without that name")
+                    : refused;
+        }
     }
 
     /** Whoever makes way for a fix may not know of the rollout that has waited. */

@@ -192,6 +192,17 @@ class FreezeCommandTest {
     }
 
     @Test
+    void a_refused_name_among_several_says_that_the_others_stay_frozen() {
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
+                .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200, list())
+                .answer("POST /v1/freezes/" + ID + "/lift", 409,
+                        "{\"status\": 409, \"rule\": \"not-frozen\", \"detail\": \"already lifted for iris\"}");
+
+        assertThat(run("unfreeze", "--models=iris,churn")).isEqualTo(1);
+        assertThat(told.toString()).contains("Nothing was lifted", "already lifted for iris");
+    }
+
+    @Test
     void the_cluster_may_be_named_by_its_folder() {
         region.answer("GET /v1/freezes", 200, list(FREEZE));
 
