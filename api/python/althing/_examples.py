@@ -16,6 +16,7 @@ from ._records import Json
 
 _EXAMPLES = "reference-answers.json"
 _LARGEST_EXAMPLES = 16 << 20
+_MANY_EXAMPLES = 5_000
 _LARGEST = {"FP16": 65504.0, "FP32": 3.4028235e38}
 
 
@@ -41,6 +42,12 @@ def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File
     data = _values.encode(sides)
     if len(data) > _LARGEST_EXAMPLES:
         raise InvalidInput("the examples take more than the 16 MiB that agents read; give fewer rows")
+    if counts and counts[0][1] > _MANY_EXAMPLES:
+        warnings.warn(
+            f"each region compares all {counts[0][1]} examples before it serves the version, and after each restart of its agent."
+            " That can take minutes; a few hundred rows are enough",
+            stacklevel=3,
+        )
     if own is not None:
         sides = json.loads(data)
         _require_fit(sides, schema)

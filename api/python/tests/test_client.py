@@ -259,6 +259,16 @@ class ClientTest(unittest.TestCase):
         labels = Series(ann=1)
         self.assertEqual([{"unit": "ann", "label": 1}], _labels._items(labels))
 
+    def test_a_tables_index_is_left_out_if_a_column_names_the_request(self):
+        rows = [{"requestId": "r-1", "label": 1}]
+        table = SimpleNamespace(index=SimpleNamespace(name="unit"), columns=list(rows[0]), to_dict=lambda form: rows)
+        self.assertEqual(rows, _labels._items(table))
+
+    def test_a_whole_test_set_as_examples_gets_a_warning(self):
+        tensors = [{"name": "x", "datatype": "FP32", "shape": [-1]}]
+        with self.assertWarnsRegex(UserWarning, "all 6000 examples"):
+            _examples.as_file({"inputs": [0] * 6000, "outputs": [0] * 6000}, {"inputs": tensors, "outputs": tensors}, None)
+
     def test_a_rollback_advises_a_stop_only_where_the_version_remains(self):
         with self.assertWarnsRegex(UserWarning, "model stop pay --regions eu-west --reason"):
             self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")

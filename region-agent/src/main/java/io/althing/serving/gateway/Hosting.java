@@ -48,8 +48,10 @@ final class Hosting {
         }
         LoadedModel loaded;
         try (var turn = order.next()) {
-            loaded = Loading.ready(runtime, new WantedVersion(model, version, artifact, declared),
-                    Examples.beside(artifact),
+            Optional<Path> examples = Examples.beside(artifact);
+            LOG.info("loading version {} of model {}{}", version, model,
+                    examples.isPresent() ? ", and comparing its examples" : "");
+            loaded = Loading.ready(runtime, new WantedVersion(model, version, artifact, declared), examples,
                     settings.patience().deadline());
         }
         synchronized (models) {
