@@ -144,7 +144,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
 
     private String besideStable(MetricCounts counts, double allowed) {
         List<MetricCounts> lately = recent.stream().filter(each -> each.metric().equals(counts.metric())).toList();
-        if (counts.stable().n() == 0 || lately.stream().anyMatch(VerdictRule::plainlyWorse)) {
+        if (lately.stream().allMatch(each -> each.stable().n() == 0)
+                || lately.stream().anyMatch(VerdictRule::plainlyWorse)) {
             return "";
         }
         return lately.stream().anyMatch(each -> misses(each.stable(), allowed, BEYOND_CHANCE))

@@ -37,6 +37,15 @@ class SloReasonTest {
                 "in its latest checks the canary misses the slo of 0.1 %, though it is not shown to be worse than stable");
     }
 
+    @Test
+    void a_step_without_users_of_stable_says_nothing_of_it() {
+        check(0, 0);
+        analysis.beginStep(new StepStart(1, StepStart.FULL, Instant.EPOCH));
+        analysis.record(new MetricCounts("error_rate", ArmCounts.rate(300, 150), ArmCounts.NONE));
+
+        assertThat(analysis.closeCheck(Instant.EPOCH).verdict().reason()).contains("misses the slo of 0.1 %)");
+    }
+
     private String rollback(int canary, int stable) {
         for (int check = 0; check < 100; check++) {
             if (check(canary, stable) instanceof Verdict.Rollback rollback) {
