@@ -209,14 +209,16 @@ function fillWarning(schema, onnx) {
     .map(([, , wanted]) => `Agents may not take the fill "${fill}" of ${name} as ${datatype}; write ${wanted}.`)).join(' ');
 }
 
-// A file may declare too few dimensions of an output, and agents take an unsigned datatype for the signed one.
-function fileWarning(typed, own) {
-  const signed = tensor => String(tensor.datatype).replace(/^U/, '');
+// The rules of ModelSchema.differencesFrom, as far as the file tells: it may declare too few dimensions of an output, or a width of 1.
+function fileWarning(typed, {schema: own, misdeclared = []}) {
+  const signed = tensor => String(tensor.datatype).replace(/^U(?=INT(16|32|64))/, '');
   const faults = ['inputs', 'outputs'].flatMap(side => [typed?.[side]].flat().filter(Boolean).flatMap(tensor => {
     const real = own[side].find(({name}) => name === tensor.name);
     if (!real) return `its ${side} are ${own[side].map(({name}) => name).join(', ')}, not ${tensor.name}`;
     if (real.datatype && signed(real) !== signed(tensor)) return `its ${real.name} is ${real.datatype}`;
-    const differs = real.shape && ((side === 'inputs' && real.shape.length !== tensor.shape?.length)
+    if (misdeclared.some(({name}) => name === real.name) && tensor.shape?.[1] === 1) return [];
+    const further = tensor.shape?.length - real.shape?.length;
+    const differs = real.shape && (further < 0 || (side === 'inputs' && further > 0)
       || real.shape.some((length, i) => length >= 0 && tensor.shape?.[i] >= 0 && length !== tensor.shape[i]));
     return differs ? `its ${real.name} has the shape [${real.shape.join(', ')}]` : [];
   }));
@@ -379,7 +381,8 @@ async function newVersion() {
       base: field('base'), features: items('features'), components: items('components')};
     const lineage = Object.fromEntries(Object.entries(told).filter(([, value]) => value?.length));
     const body = {version, description: field('description'), ioSchema: typedSchema(), metrics: pairs('metrics'), lineage: {...lineage, parameters: pairs('parameters')}};
-    const {file, missing, schema} = isOnnx() ? await inspect() : {};
+    const own = isOnnx() && await inspect();
+    const {file, missing} = own || {};
     if (missing) throw new Error(`${file.name} keeps weights in ${missing}; choose both files${missing.includes('/') ? ' with althing version register, since a browser sends no folders' : ''}`);
     const [examples] = form.elements.examples.files;
     if (examples && [...form.elements.files.files].some(each => each.name === EXAMPLES)) throw new Error(`The examples are stored as ${EXAMPLES}, and one of the model's files has that name; choose it only once`);
@@ -391,13 +394,13 @@ async function newVersion() {
     if (known.status >= 400 && known.status < 500 && known.status !== 404) throw refusal(known.status, known.said);
     await requireSizes();
     if (!unsettled.open) await requireAcceptable(body);
-    await requireFit(body.ioSchema, schema);
+    await requireFit(body.ioSchema, own);
     try {
       const artifacts = [];
       for (const each of form.elements.files.files) artifacts.push(await store(each, each.name, field('format')));
       if (examples) artifacts.push(await store(examples, EXAMPLES, 'json'));
       await requireSameModel();
-      await requireFit(body.ioSchema, schema);
+      await requireFit(body.ioSchema, own);
       await change('POST', `/v1/models/${model}/versions`, {...body, artifacts});
     } finally {
       progress('', 0, 0);

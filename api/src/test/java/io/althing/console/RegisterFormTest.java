@@ -148,6 +148,15 @@ class RegisterFormTest {
             assertThat(tried(browser)).contains("its x is BYTES");
             assertThat(tried(browser)).contains("no such version");
 
+            browser.choose("[name=files]", Path.of("../region-agent/src/test/resources/graphs/three-targets.onnx")
+                    .toAbsolutePath().normalize());
+            browser.await("document.body.innerText.includes('has 3 columns')");
+            read = browser.value("document.forms.register.ioSchema.value").asText();
+            browser.type("[name=ioSchema]", read.replace("[-1,-1]", "[-1]"));
+            assertThat(tried(browser)).contains("has the shape [-1, 3]");
+            browser.type("[name=ioSchema]", read.replace("[-1,-1]", "[-1,1]"));
+            assertThat(tried(browser)).contains("no such version");
+
             browser.value("window.fetch = () => Promise.reject(); true");
             assertThat(tried(browser)).contains("gave no answer, so the version was not sent");
         }
