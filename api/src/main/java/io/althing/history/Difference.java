@@ -17,6 +17,7 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,6 +120,10 @@ public record Difference(VersionId before, List<FieldChange> changes) {
         fields.keySet().removeAll(NOTED);
         fields.putAll(fields(fields.remove("lineage")));
         fields.remove("artifacts");
+        // the order of a lineage's lists means nothing
+        fields.replaceAll((name, value) -> value instanceof Json.JArray list
+                ? new Json.JArray(list.items().stream().sorted(Comparator.comparing(Json::toString)).toList())
+                : value);
         Map<String, Json> parameters = new TreeMap<>();
         version.lineage().parameters()
                 .forEach((name, value) -> parameters.put(name, Json.string(value.isEmpty() ? "(empty)" : value)));

@@ -7,6 +7,7 @@ import io.althing.registry.Command;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import java.time.Instant;
@@ -18,9 +19,15 @@ import org.junit.jupiter.api.Test;
 
 class DifferenceTest {
     private static ModelVersion trained(String version, Map<String, String> parameters) {
+        return trained(version, parameters, Optional.empty());
+    }
+
+    private static ModelVersion trained(String version, Map<String, String> parameters,
+            Optional<List<Sha256>> datasets) {
         Command.RegisterVersion like = Town.version(Town.V1);
         var lineage = new Lineage(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty(), new TreeMap<>(parameters));
+                Optional.empty(), new TreeMap<>(parameters), datasets, Optional.empty(), Optional.empty(),
+                Optional.empty());
         return new ModelVersion(like.model(), new VersionId(version), "", like.artifacts(), like.ioSchema(), lineage,
                 new TreeMap<>(), List.of(), true, Optional.empty(), Instant.EPOCH, 1);
     }
@@ -45,6 +52,14 @@ class DifferenceTest {
                 trained("v3", Map.of("learning_rate", "0.3", "epochs", "10")));
 
         assertThat(difference.changes()).containsExactly(new FieldChange("parameters.learning_rate", "0.1", "0.3"));
+    }
+
+    @Test
+    void the_order_of_datasets_is_no_difference() {
+        List<Sha256> datasets = List.of(Sha256.of("a"), Sha256.of("b"));
+
+        assertThat(Difference.between(trained("v2", Map.of(), Optional.of(datasets)),
+                trained("v3", Map.of(), Optional.of(datasets.reversed()))).changes()).isEmpty();
     }
 
     @Test
