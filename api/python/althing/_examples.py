@@ -170,6 +170,9 @@ def _by_name(side: str, given: Any, schema: Json) -> dict[str, Any]:
     if not all(isinstance(each, Mapping) and "name" in each for each in schema.get(side, [])):
         raise InvalidInput(f"each of the schema's {side} needs a name, a datatype and a shape")
     names = [each["name"] for each in schema.get(side, [])]
+    columns = list(given.columns) if hasattr(given, "columns") else []
+    if len(columns) > 1 and all(isinstance(column, str) and column in names for column in columns):
+        given = {column: given[column] for column in columns}
     named = given if isinstance(given, Mapping) else dict.fromkeys(names[:1], given)
     if not named or not set(named) <= set(names):
         raise InvalidInput(f"the examples have the {side} {list(named)}, and the model has {names}; use its names")

@@ -264,6 +264,16 @@ class ClientTest(unittest.TestCase):
         table = SimpleNamespace(index=SimpleNamespace(name="unit"), columns=list(rows[0]), to_dict=lambda form: rows)
         self.assertEqual(rows, _labels._items(table))
 
+    def test_a_table_whose_columns_name_tensors_gives_each_its_column(self):
+        class Table:
+            columns = ("low", "high")
+
+            def __getitem__(self, column):
+                return [len(column)]
+
+        schema = {"outputs": [{"name": "low"}, {"name": "high"}]}
+        self.assertEqual({"low": [3], "high": [4]}, _examples._by_name("outputs", Table(), schema))
+
     def test_a_whole_test_set_as_examples_gets_a_warning(self):
         tensors = [{"name": "x", "datatype": "FP32", "shape": [-1]}]
         with self.assertWarnsRegex(UserWarning, "all 6000 examples"):
