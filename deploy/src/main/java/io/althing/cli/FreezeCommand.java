@@ -99,7 +99,7 @@ final class FreezeCommand implements Callable<Integer> {
 
     /** An empty list, as from variables that are not set, would mean all. */
     static List<String> names(CommandSpec spec, String option, List<?> given) {
-        List<String> names = given.stream().map(name -> name.toString().strip()).toList();
+        List<String> names = given.stream().map(name -> name.toString().strip()).distinct().toList();
         if (spec.commandLine().getParseResult().hasMatchedOption(option) && (names.isEmpty() || names.contains(""))) {
             throw UserError.usage(option + " has an empty name; give names, or leave the option out to mean all");
         }
