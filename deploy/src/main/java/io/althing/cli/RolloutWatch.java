@@ -7,21 +7,14 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.EventStream;
 import io.althing.client.ExitCode;
-import io.althing.client.Narration;
-import io.althing.client.TerminalWriter;
 import io.althing.client.UserError;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -40,10 +33,9 @@ final class RolloutWatch {
 
     private final ClusterOptions cluster;
     private final String rollout;
-    private final SortedMap<String, Integer> shares = new TreeMap<>();
+    private final WatchOutput output;
     /** This rollout's votes; the event of a result names only the vote. */
     private final Set<String> votes = new HashSet<>();
-    private final Set<String> notBegun = new HashSet<>();
     private final LongWaits waits = new LongWaits(System::nanoTime);
     private final Duration betweenReads;
     private final WatchOutage outage;
@@ -73,6 +65,7 @@ final class RolloutWatch {
         this.outage = new WatchOutage(cluster::progress, betweenReads.multipliedBy(OUTAGE), cluster.asksOneRegion());
         this.streams = new WatchStreams(cluster::progress);
         this.rateLimit = new RatePause(betweenReads.dividedBy(TRIES_BETWEEN_READS));
+        this.output = new WatchOutput(cluster);
         this.cluster = cluster;
         this.rollout = rollout;
     }
@@ -123,16 +116,15 @@ final class RolloutWatch {
                     cluster.progress(GAP);
                 }
                 if (lastSeen.isEmpty() || ended.isPresent() || events.isNone()) {
-                    now.json().path("parts").valueStream().filter(part -> part.path("step").asInt() < 0)
-                            .forEach(part -> notBegun.add(Views.text(part, "region")));
-                    showWhole(now, served);
+                    output.whole(now, served);
+                    shown = true;
+                    shownState = state;
                     waits.begun(now.json(), shownState).stream()
                             .filter(wait -> wait.equals(LongWaits.RECOVERY) || (cluster.json() && ended.isEmpty()))
                             .forEach(cluster::progress);
                 } else {
                     // older events may follow
-                    waits.begun(now.json(), shownState).forEach(
-                            wait -> cluster.progress(Instant.now().truncatedTo(ChronoUnit.MILLIS) + "  " + wait));
+                    waits.begun(now.json(), shownState).forEach(output::waiting);
                 }
                 if (ended.isPresent()) {
                     if (monitoring && !cluster.json()) {
@@ -193,18 +185,6 @@ final class RolloutWatch {
     private static CompletableFuture<Void> closeAfter(EventStream events, Duration time) {
         return CompletableFuture.runAsync(events::close,
                 CompletableFuture.delayedExecutor(time.toNanos(), TimeUnit.NANOSECONDS, Thread::startVirtualThread));
-    }
-
-    private void showWhole(ApiResponse now, RolloutShares served) {
-        now.json().path("parts").forEach(part -> shares.put(part.path("region").asText(), served.live(part)));
-        shown = true;
-        shownState = Views.text(now.json().path("rollout"), "state");
-        if (cluster.json()) {
-            cluster.writeNext(now.json());
-            cluster.out().flush();
-        } else {
-            cluster.print(now, (json, out) -> Views.rollout(json, served, out));
-        }
     }
 
     private void requireReader() {
@@ -301,7 +281,7 @@ final class RolloutWatch {
         try {
             ApiResponse now = read(client);
             outage.answered(now.region());
-            waits.begun(now.json(), shownState).forEach(cluster::progress);
+            waits.begun(now.json(), shownState).forEach(output::waiting);
             return Optional.of(now);
         } catch (UserError none) {
             return Optional.empty();
@@ -352,7 +332,7 @@ final class RolloutWatch {
             emptyStreams = 0;
             if (concerns(event.data())) {
                 votes.addAll(event.data().findValuesAsText("rollbackVote"));
-                show(event, cluster.out());
+                output.event(event);
                 if (event.type().equals("rollout-moved")) {
                     shownState = Views.text(event.data(), "state");
                 }
@@ -371,30 +351,5 @@ final class RolloutWatch {
         return data.path("rollout").asText().equals(rollout)
                 || data.path("canary").path("rollout").asText().equals(rollout)
                 || votes.contains(data.path("rollbackVote").asText());
-    }
-
-    private void show(EventStream.Occurred event, PrintWriter out) {
-        if (cluster.json()) {
-            cluster.writeNext(event.json());
-        } else {
-            words(event).ifPresent(line -> out.println(event.json().path("time").asText() + "  " + line));
-            Lanes.share(event).ifPresent(share -> {
-                shares.put(event.data().path("region").asText(), share);
-                if (!event.data().path("gradual").asBoolean()) {
-                    out.println(Lanes.bars(shares, TerminalWriter.columns(out)));
-                }
-            });
-        }
-        out.flush();
-    }
-
-    private Optional<String> words(EventStream.Occurred event) {
-        String region = Views.text(event.data(), "region");
-        if (event.type().equals("region-advanced")) {
-            notBegun.remove(region);
-        }
-        return event.type().equals("region-rolled-back") && notBegun.contains(region)
-                ? Optional.of(region + " left before its first step: " + Views.text(event.data(), "why"))
-                : Narration.of(event);
     }
 }
