@@ -17,6 +17,8 @@ import picocli.CommandLine.Option;
 /** What a registration says of where a version comes from. Options add to the file. */
 final class LineageOptions {
     private static final Pattern SEVERAL = Pattern.compile("[^(\\[{,]*, ?[\\w.-]+=.*");
+    /** A script writes the number of a run as a number, and a command's output with its line end. */
+    private static final List<String> TEXTS = List.of("run", "code", "trainer", "dataset", "parent", "base");
 
     @Option(names = "--lineage", paramLabel = "FILE", description = "JSON: where the version comes from")
     private Optional<Path> file = Optional.empty();
@@ -49,6 +51,8 @@ final class LineageOptions {
                     each.getValue().isValueNode() ? each.getValue().asText() : each.getValue().toString()));
             parameters.forEach(all::put);
         }
+        TEXTS.stream().filter(field -> told.path(field).isTextual() || told.path(field).isIntegralNumber())
+                .forEach(field -> told.put(field, told.get(field).asText().strip()));
         add(told, "features", features);
         add(told, "components", components);
         base.ifPresent(version -> told.put("base", version.value()));
