@@ -401,8 +401,10 @@ let verification = Promise.resolve();
 // Leaving the page would drop a change that has not reached the node.
 function staying(work) {
   const stay = leaving => leaving.preventDefault();
+  const go = () => removeEventListener('beforeunload', stay);
   addEventListener('beforeunload', stay);
-  return work.finally(() => removeEventListener('beforeunload', stay));
+  addEventListener('signed-out', go, {once: true});
+  return work.finally(go);
 }
 
 async function send() {

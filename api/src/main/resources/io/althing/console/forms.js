@@ -72,10 +72,11 @@ async function change(method, path, body, condition) {
 // `act` gives the address at which its result is seen.
 function onSubmit(act, {keepsDraft} = {}) {
   let unsent = false;
+  let sending = false;
   form.addEventListener('input', () => { unsent = !keepsDraft; });
   form.querySelector('.actions a')?.addEventListener('click', ({ctrlKey, metaKey, shiftKey, altKey}) => { unsent &&= ctrlKey || metaKey || shiftKey || altKey; });
-  addEventListener('signed-out', () => { unsent = false; });
-  addEventListener('beforeunload', leaving => { if (unsent) leaving.preventDefault(); });
+  addEventListener('signed-out', () => { unsent = sending = false; });
+  addEventListener('beforeunload', leaving => { if (unsent || sending) leaving.preventDefault(); });
   // the first click of a double click may have raised a question that nobody has read yet
   form.addEventListener('click', event => { if (event.detail > 1 && event.target.matches('button:not([type])')) event.preventDefault(); });
   form.addEventListener('input', ({target: {value, maxLength}}) => {
@@ -84,10 +85,9 @@ function onSubmit(act, {keepsDraft} = {}) {
   form.addEventListener('submit', async event => {
     event.preventDefault();
     const button = form.querySelector('button:not([type])');
-    const stay = leaving => leaving.preventDefault();
     button.disabled = true;
     fault.textContent = '';
-    addEventListener('beforeunload', stay);
+    sending = true;
     // what is typed from now on would be lost
     const focused = document.activeElement;
     const fields = [...form.querySelectorAll('input:enabled, textarea:enabled')];
@@ -96,7 +96,7 @@ function onSubmit(act, {keepsDraft} = {}) {
       // a refusal speaks for its own try only
       fault.textContent = (unsettled.open && !message.includes(DOUBT) ? `Your earlier try ${DOUBT}, or may still do so. This one failed: ` : '') + message;
     });
-    removeEventListener('beforeunload', stay);
+    sending = false;
     for (const each of fields) each.disabled = false;
     // the next page may load slowly; its loading may be stopped, and Back may restore this one
     button.disabled = Boolean(next);
