@@ -109,8 +109,9 @@ public final class RolloutPlanner {
         }
 
         void rollout(Rollout rollout) {
-            Clock now = StepGates.clock(state, at.time());
             for (Region region : WaveSchedule.order(rollout, Policies.global(state, rollout.policySet()))) {
+                // its give-up goes by the log's time, and must come before the step that the end of a freeze allows
+                Clock now = StepGates.clock(state, Silence.tooLong(state, region) ? Instant.EPOCH : at.time());
                 Optional<StepGates.Wait> wait = StepGates.next(state, rollout.id(), region, now);
                 if (wait.isPresent()) {
                     String rule = wait.get().rule();

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.althing.audit.EntryBundle;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.MapState;
 import io.althing.registry.ModelName;
@@ -20,6 +22,8 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.Window;
+import io.althing.registry.rules.StepGates;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -154,6 +158,22 @@ class RolloutPlannerTest {
         List.of(Town.US, Town.EU).forEach(r -> town.does(Town.agent(r), new Command.SendHeartbeat(r)));
         assertThat(plan(town).clock()).isTrue();
         assertThat(commands(town)).containsExactly(new Command.GiveUpRegion(Town.AP));
+    }
+
+    @Test
+    void a_region_that_was_silent_in_its_freeze_is_given_up_before_it_takes_a_step() {
+        Town town = Town.serving();
+        Instant end = StepGates.clock(town.state(), Instant.EPOCH).time().plus(Duration.ofHours(1));
+        town.does(Town.OPERATOR, new FreezeRollouts(new FreezeId("01JAAAAAAAAAAAAAAAAAA00001"), end, List.of(Town.AP),
+                List.of(), "maintenance"));
+        town.rollout(Town.V2, Town.AP);
+        town.passes(GlobalPolicy.REGION_LOST_AFTER);
+
+        Plan atTheEnd = planner.plan(town.state(), end.plusMillis(1));
+        assertThat(atTheEnd.due()).isEmpty();
+        assertThat(atTheEnd.clock()).isTrue();
+        town.passes(Duration.ofHours(1).toMillis());
+        assertThat(commands(town)).startsWith(new Command.GiveUpRegion(Town.AP));
     }
 
     @ParameterizedTest
