@@ -26,7 +26,7 @@
 <div>@for(var served : page.servedVersions())<p><a href="${versions}${served.value()}">Version ${served.value()}</a> serves in ${String.join(", ", page.where(served))}</p>@endfor
 @for(var rollout : page.open())<p><a href="/console/rollouts/${rollout.id().value()}">The rollout of ${rollout.version().value()}</a>: ${io.althing.page.Words.of(rollout.state())}</p>@endfor
 @if(!page.aliases().isEmpty())<p>Aliases: @for(var alias : page.aliases())<a class="pair" href="${versions}${alias.version().value()}">${alias.name()}=${alias.version().value()}@if(alias.quarantined()) (quarantined)@endif</a> @endfor</p>@endif</div>
-@if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${io.althing.console.Pairs.visible(tag.getValue())}</span> @endfor</p>@endif
+@if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${io.althing.page.FieldChange.visible(tag.getValue())}</span> @endfor</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>
 @endif

@@ -7,6 +7,7 @@ import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionEntry;
 import io.althing.history.Happened;
+import io.althing.page.FieldChange;
 import io.althing.registry.Event;
 import io.althing.registry.InterfaceChange;
 import io.althing.registry.IoSchema;
@@ -242,7 +243,9 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         List<Map<String, String>> each = columns.stream().map(Column::entry).map(facts).toList();
         return new Group(title, each.stream().flatMap(map -> map.keySet().stream()).distinct().sorted()
                 .map(name -> new Fact(name, each.stream()
-                        .map(map -> "".equals(map.get(name)) ? "(empty)" : Pairs.visible(map.getOrDefault(name, "")))
+                        .map(map -> "".equals(map.get(name))
+                                ? "(empty)"
+                                : FieldChange.visible(map.getOrDefault(name, "")))
                         .toList(),
                         title.equals("Metrics")))
                 .toList());

@@ -15,9 +15,9 @@ import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,9 +103,40 @@ public record Difference(VersionId before, List<FieldChange> changes) {
         Stream<FieldChange> formats = old.artifacts().stream().flatMap(was -> fresh.artifacts().stream()
                 .filter(is -> is.name().equals(was.name()) && !is.format().equals(was.format()))
                 .map(is -> new FieldChange("formats." + is.name(), was.format(), is.format())));
+        Map<String, Json> before = registered(old);
+        Map<String, Json> after = registered(fresh);
         return new Difference(old.version(),
-                Stream.concat(FieldChange.between(registered(old), registered(fresh)).stream()
+                Stream.concat(FieldChange.between(unshared(before, after), unshared(after, before)).stream()
                         .filter(change -> !sameMetric(change)), formats).toList());
+    }
+
+    /** A lineage's lists are sets. Of their items, those come first that the other has in another version, so that the two share a row. */
+    private static Json unshared(Map<String, Json> own, Map<String, Json> other) {
+        Map<String, Json> fields = new TreeMap<>(own);
+        fields.replaceAll((field, value) -> {
+            List<String> others = new ArrayList<>(items(other.get(field)));
+            others.removeAll(items(value));
+            Comparator<String> unpairedLast = Comparator
+                    .comparing(item -> others.stream().noneMatch(each -> name(each).equals(name(item))));
+            return value instanceof Json.JArray
+                    ? new Json.JArray(items(value).stream().filter(item -> !items(other.get(field)).contains(item))
+                            .sorted(unpairedLast.thenComparing(Comparator.naturalOrder())).<Json>map(Json::string)
+                            .toList())
+                    : value;
+        });
+        return Json.object(fields);
+    }
+
+    private static List<String> items(Json list) {
+        return list instanceof Json.JArray array
+                ? array.items().stream().map(item -> item instanceof Json.JString text ? text.value() : item.toString())
+                        .toList()
+                : List.of();
+    }
+
+    /** Of NAME:VERSION; digests all have the same. */
+    private static String name(String item) {
+        return item.substring(0, item.indexOf(':') + 1);
     }
 
     private static boolean sameMetric(FieldChange change) {
@@ -115,25 +146,22 @@ public record Difference(VersionId before, List<FieldChange> changes) {
     }
 
     /** What was registered: where the version comes from by plain names, and files by theirs. */
-    private static Json registered(ModelVersion version) {
+    private static Map<String, Json> registered(ModelVersion version) {
         Map<String, Json> fields = new TreeMap<>(fields(JSON.toJson(ModelVersion.class, version)));
         fields.keySet().removeAll(NOTED);
         fields.putAll(fields(fields.remove("lineage")));
         fields.remove("artifacts");
-        // the order of a lineage's lists means nothing
-        fields.replaceAll((name, value) -> value instanceof Json.JArray list
-                ? new Json.JArray(list.items().stream().sorted(Comparator.comparing(Json::toString)).toList())
-                : value);
         Map<String, Json> parameters = new TreeMap<>();
         version.lineage().parameters()
-                .forEach((name, value) -> parameters.put(name, Json.string(value.isEmpty() ? "(empty)" : value)));
+                .forEach((name, value) -> parameters.put(name,
+                        Json.string(value.isEmpty() ? "(empty)" : FieldChange.visible(value))));
         fields.put("parameters", Json.object(parameters));
         Map<String, Json> files = new TreeMap<>();
         for (Artifact file : version.artifacts()) {
             files.put(file.name(), Json.string(file.digest().value()));
         }
         fields.put("files", Json.object(files));
-        return Json.object(fields);
+        return fields;
     }
 
     private static Map<String, Json> fields(Json object) {

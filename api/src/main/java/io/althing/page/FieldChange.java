@@ -34,6 +34,13 @@ public record FieldChange(String field, String before, String after) {
         return changes;
     }
 
+    /** Policies and searches go by the exact value, so white space around it must show. */
+    public static String visible(String value) {
+        return value.equals(value.strip())
+                ? value
+                : '"' + value.replace("\n", "\\n").replace("\r", "\\r").replace("\t", "\\t") + '"';
+    }
+
     private static void flatten(String path, Json value, Map<String, String> into) {
         String prefix = path.isEmpty() ? "" : path + ".";
         switch (value) {

@@ -63,6 +63,27 @@ class DifferenceTest {
     }
 
     @Test
+    void an_added_dataset_is_the_only_difference() {
+        List<Sha256> datasets = List.of(Sha256.of("a"), Sha256.of("b"), Sha256.of("c"));
+
+        for (Sha256 added : datasets) {
+            var others = datasets.stream().filter(each -> !each.equals(added)).toList();
+            assertThat(Difference
+                    .between(trained("v2", Map.of(), Optional.of(others)),
+                            trained("v3", Map.of(), Optional.of(datasets)))
+                    .changes()).containsExactly(new FieldChange("datasets.0", "", added.value()));
+        }
+    }
+
+    @Test
+    void white_space_around_a_parameter_shows() {
+        assertThat(
+                Difference.between(trained("v2", Map.of("solver", "adam")), trained("v3", Map.of("solver", "adam\n")))
+                        .changes())
+                .containsExactly(new FieldChange("parameters.solver", "adam", "\"adam\\n\""));
+    }
+
+    @Test
     void a_removed_parameter_is_named_although_it_was_empty() {
         assertThat(Difference.between(trained("v2", Map.of("seed", "")), trained("v3", Map.of())).changes())
                 .contains(new FieldChange("parameters.seed", "(empty)", ""));
