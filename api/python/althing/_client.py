@@ -55,22 +55,23 @@ class Client:
         self, model: str, *, owner: str = "", description: str = "", if_missing: bool = False, key: Key | None = None
     ) -> None:
         """Creates a model. With `if_missing`, one that exists stays as it is."""
+        wanted = {"owner": _trimmed(owner), "description": description}
+        wanted = {field: text for field, text in wanted.items() if text}
         try:
-            self._api.post("/v1/models", _given(model=_name(model), owner=owner or None, description=description), key)
+            self._api.post("/v1/models", {"model": _name(model), "description": "", **wanted}, key)
         except AlreadyExists:
             if not if_missing:
                 raise
             try:
-                kept = self._api.get(f"/v1/models/{_segment(model)}", patient=False)["owner"]
+                kept = self._api.get(f"/v1/models/{_segment(model)}", patient=False)
             except NotFound as error:
                 error.args = (f"{model} was there, and has been renamed or deleted since; try again, and not with the same key",)
                 raise
             except AlthingError:
-                if owner:
-                    warnings.warn(f"{model} exists, and keeps its owner, who could not be read", stacklevel=2)
-                return
-            if owner and kept != owner:
-                warnings.warn(f"{model} exists, and keeps its owner {kept!r}", stacklevel=2)
+                kept = {}
+            for field in (field for field, text in wanted.items() if kept.get(field) != text):
+                value = f" {kept[field]!r}" if field in kept else ", which could not be read"
+                warnings.warn(f"{model} exists, and keeps its {field}{value}", stacklevel=2)
 
     def register(
         self,

@@ -19,6 +19,8 @@ DATATYPES = {
 _VARINT, _BYTES = 0, 2
 _FIXED = {1: 8, 5: 4}
 # The messages that can name a file of weights, and which of their fields hold which of them.
+_SHAPELESS_INPUT = "agents take such an input for a scalar, so export the model with its shape"
+_SHAPELESS_OUTPUT = "give schema=, or use `althing version register`, which runs the model"
 _PARTS = {
     "model": {7: "graph", 20: "training", 25: "function"},
     "training": {1: "graph", 2: "graph"},
@@ -116,8 +118,8 @@ class Model:
     def schema(self) -> Json:
         """As the gateway serves the model: with any number of rows, and ZipMap's maps as a table."""
         constants = {weights.text(8) for weights in self._graph.all(5)}
-        inputs = [self._tensor(each) for each in self._graph.all(11) if each.text(1) not in constants]
-        outputs = [self._tensor(each) for each in self._graph.all(12)]
+        inputs = [self._tensor(each, _SHAPELESS_INPUT) for each in self._graph.all(11) if each.text(1) not in constants]
+        outputs = [self._tensor(each, _SHAPELESS_OUTPUT) for each in self._graph.all(12)]
         batches = {tuple(tensor["shape"][:1]) for tensor in inputs}
         by_rows = len(batches) == 1 and all(tuple(each["shape"][:1]) in {*batches, (-1,)} for each in outputs)
         # some exporters declare one row for an output, and give as many as were asked
@@ -127,7 +129,7 @@ class Model:
                 tensor["shape"][0] = -1
         return {"inputs": inputs, "outputs": outputs}
 
-    def _tensor(self, value: _Message) -> Json:
+    def _tensor(self, value: _Message, if_shapeless: str) -> Json:
         name, kind = value.text(1), value.one(2)
         if kind.one(4).one(1).all(5):
             return {"name": name, "datatype": "FP32", "shape": [-1, self._classes()]}
@@ -138,10 +140,7 @@ class Model:
                 " export the model with such tensors"
             )
         if not kind.one(1).all(2):
-            raise InvalidInput(
-                f"the model declares no shape for '{name}'; give schema=, or use `althing version register`, which"
-                " runs the model"
-            )
+            raise InvalidInput(f"the model declares no shape for '{name}'; {if_shapeless}")
         lengths = [dimension.number(1, -1) for dimension in kind.one(1).one(2).all(1)]
         return {"name": name, "datatype": datatype, "shape": [n if 0 < n < 1 << 63 else -1 for n in lengths]}
 

@@ -453,6 +453,8 @@ class ClientTest(unittest.TestCase):
         self.client.create_model(self.model)
         with self.assertWarnsRegex(UserWarning, "keeps its owner"):
             self.client.create_model(self.model, owner="another team", if_missing=True)
+        with self.assertWarnsRegex(UserWarning, "keeps its description"):
+            self.client.create_model(self.model, description="another text", if_missing=True)
         self.assertRaises(althing.AlreadyExists, self.client.create_model, self.model)
 
     def test_a_model_that_is_gone_does_not_exist_by_an_old_key(self):
@@ -585,8 +587,8 @@ class ClientTest(unittest.TestCase):
     def test_an_undeclared_shape_is_not_taken_for_a_scalar(self):
         scalar = within([1], b"scalar") + within([2, 1], b"\x08\x01" + within([2], b""))
         undeclared = within([1], b"open") + within([2, 1], b"\x08\x01")
-        for given, taken in ((scalar, undeclared), (undeclared, scalar)):
-            with self.assertRaisesRegex(althing.InvalidInput, "no shape for 'open'; give schema="):
+        for given, taken, remedy in ((scalar, undeclared, "give schema="), (undeclared, scalar, "export the model")):
+            with self.assertRaisesRegex(althing.InvalidInput, f"no shape for 'open'; .*{remedy}"):
                 self.client.register(self.model, "v1", within([7], within([11], given) + within([12], taken)))
 
     def test_odd_paths_and_addresses_are_invalid_input(self):

@@ -6,6 +6,7 @@ const items = name => field(name).split(/[\s,]+/).filter(item => item);
 const OWN = {'X-Requested-With': 'console'};
 const AGAIN = 'Press the button once more';
 const DOUBT = 'may have taken effect';
+const SHAPELESS = 'Agents take such an input for a scalar, so export the model with its shape';
 const EXAMPLES = 'reference-answers.json';
 
 // ---- asking the node ----
@@ -176,6 +177,7 @@ function typedSchema() {
   let schema;
   try { schema = JSON.parse(field('ioSchema')); } catch (why) { throw new Error(`The inputs and outputs are no JSON: ${why.message}`); }
   const open = [schema?.inputs, schema?.outputs].flat().find(tensor => tensor?.shape === null || tensor?.datatype === null);
+  if (open?.shape === null && [schema.inputs].flat().includes(open)) throw new Error(`The file does not say the shape of ${open.name}. ${SHAPELESS}`);
   if (open) throw new Error(`The file does not say the shape or datatype of ${open.name}. Write it in place of null, such as [-1, 10], where -1 is any length`);
   return schema;
 }
@@ -217,6 +219,7 @@ function fileWarning(typed, {schema: own, misdeclared = []}) {
     if (!real) return `its ${side} are ${own[side].map(({name}) => name).join(', ')}, not ${tensor.name}`;
     if (real.datatype && signed(real) !== signed(tensor)) return `its ${real.name} is ${real.datatype}`;
     if (misdeclared.some(({name}) => name === real.name) && tensor.shape?.[1] === 1) return [];
+    if (side === 'inputs' && !real.shape && tensor.shape?.length) return `its ${real.name} has no shape. ${SHAPELESS}`;
     const further = tensor.shape?.length - real.shape?.length;
     const differs = real.shape && (further < 0 || (side === 'inputs' && further > 0)
       || real.shape.some((length, i) => length >= 0 && tensor.shape?.[i] >= 0 && length !== tensor.shape[i]));
