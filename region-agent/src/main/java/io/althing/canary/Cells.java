@@ -9,6 +9,8 @@ import java.util.List;
 
 /** Counts per arm and cell of one metric. */
 public final class Cells {
+    /** Standard deviations. */
+    private static final double BEYOND_CHANCE = 5;
 
     private final long[] canary;
     private final long[] stable;
@@ -74,6 +76,24 @@ public final class Cells {
             add(arm, cell, due - taken);
             taken = due;
         }
+    }
+
+    /** Whether the canary's share is another in the check: beyond chance, and by more than this ratio of odds. */
+    boolean sharesDiffer(Cells check, double oddsRatio) {
+        if (!bothArms()) {
+            return false;
+        }
+        double apart = Math.abs(check.logOdds() - logOdds());
+        return apart > StrictMath.log(oddsRatio)
+                && apart > BEYOND_CHANCE * StrictMath.sqrt(check.logOddsVariance() + logOddsVariance());
+    }
+
+    private double logOdds() {
+        return StrictMath.log(canaryTotal / (double) stableTotal);
+    }
+
+    private double logOddsVariance() {
+        return 1.0 / canaryTotal + 1.0 / stableTotal;
     }
 
     public void clear() {

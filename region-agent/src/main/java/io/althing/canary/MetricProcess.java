@@ -18,6 +18,7 @@ final class MetricProcess {
 
     private final MetricSettings settings;
     private final Scale scale;
+    private final CountsForm form;
     private final Cells open;
     private final Cells totals;
     private final Cells past;
@@ -30,6 +31,7 @@ final class MetricProcess {
     private final SharedOutage shared = new SharedOutage();
     private final Optional<MeanCounter> mean;
     private final Optional<GridEdges> edges;
+    private final Optional<StepQuantiles> quantiles;
     private final long[] openReturned = new long[Arm.values().length];
     private final long[] stepReturned = new long[Arm.values().length];
     private long generation;
@@ -41,6 +43,7 @@ final class MetricProcess {
     MetricProcess(MetricSettings settings, Tuning tuning) {
         this.settings = settings;
         this.scale = MixtureProcesses.scale(settings.kind());
+        this.form = new CountsForm(settings, scale);
         this.open = new Cells(scale.cells());
         this.totals = new Cells(scale.cells());
         this.past = new Cells(scale.cells());
@@ -53,6 +56,7 @@ final class MetricProcess {
         this.edges = settings.kind() instanceof MetricKind.Quantile q
                 ? Optional.of(new GridEdges(scale, q.quantile().doubleValue(), settings.bad()))
                 : Optional.empty();
+        this.quantiles = edges.map(grid -> new StepQuantiles(scale));
     }
 
     MetricSettings settings() {
@@ -64,7 +68,7 @@ final class MetricProcess {
     }
 
     int badCell() {
-        return settings.bad() == HarmDirection.INCREASE ? 1 : 0;
+        return form.badCell();
     }
 
     /** Changes whenever the open check is another. */
@@ -121,7 +125,7 @@ final class MetricProcess {
     /** Whether values were counted as others, which makes the arms look alike. A proof of safety made of them would outlast their correction. */
     private boolean distorted() {
         return offGrid() || cut() || ceiling.stream().anyMatch(most -> Level
-                .of(settings.kind(), ofStep().plus(counts(open)).canary()).orElse(0) > most);
+                .of(settings.kind(), ofStep().plus(form.counts(open)).canary()).orElse(0) > most);
     }
 
     void shifting(boolean share) {
@@ -134,20 +138,11 @@ final class MetricProcess {
     }
 
     void add(Arm arm, ArmCounts counts) {
-        addTo(open, arm, counts);
+        form.add(open, arm, counts);
     }
 
     void history(ArmCounts counts) {
-        addTo(past, Arm.STABLE, counts);
-    }
-
-    private void addTo(Cells cells, Arm arm, ArmCounts counts) {
-        if (scale instanceof Scale.Binary) {
-            cells.add(arm, badCell(), counts.bad());
-            cells.add(arm, 1 - badCell(), counts.n() - counts.bad());
-        } else {
-            cells.add(arm, counts.cells());
-        }
+        form.add(past, Arm.STABLE, counts);
     }
 
     /** Of the metric of errors: whether the open check shows a {@link SharedOutage}. Once before each close. */
@@ -195,11 +190,12 @@ final class MetricProcess {
         if (open.bothArms()) {
             effect.close(open, scale);
         }
-        MetricCounts used = counts(open);
+        MetricCounts used = form.counts(open);
         totals.addAll(open);
         if (!outage) {
             past.addAll(open);
         }
+        quantiles.ifPresent(each -> each.add(open, step));
         step.addAll(open);
         open.clear();
         generation++;
@@ -248,6 +244,7 @@ final class MetricProcess {
         unbet = Math.max(unbet, ahead);
         open.clear();
         step.clear();
+        quantiles.ifPresent(StepQuantiles::clear);
         Arrays.fill(openReturned, 0);
         Arrays.fill(stepReturned, 0);
         newShare();
@@ -274,11 +271,11 @@ final class MetricProcess {
     }
 
     MetricCounts cumulative() {
-        return counts(totals);
+        return form.counts(totals);
     }
 
     MetricCounts ofStep() {
-        return counts(step);
+        return form.counts(step);
     }
 
     MetricEvidence evidence() {
@@ -301,7 +298,7 @@ final class MetricProcess {
     }
 
     private Cells compared() {
-        return shifting && !pools().isEmpty() ? pools().getFirst().even() : step;
+        return shifting && !pools().isEmpty() ? pools().getFirst().even() : quantiles.orElseThrow().compared(step);
     }
 
     private List<ProportionalPools> pools() {
@@ -315,17 +312,6 @@ final class MetricProcess {
             return a.value().doubleValue() / cap;
         }
         return StrictMath.sqrt(Past.of(past, scale).variance()) / 10;
-    }
-
-    private MetricCounts counts(Cells cells) {
-        return new MetricCounts(settings.name(), armCounts(cells, Arm.CANARY), armCounts(cells, Arm.STABLE));
-    }
-
-    private ArmCounts armCounts(Cells cells, Arm arm) {
-        if (scale instanceof Scale.Binary) {
-            return ArmCounts.rate(cells.total(arm), cells.of(arm)[badCell()]);
-        }
-        return new ArmCounts(cells.total(arm), 0, cells.occupied(arm));
     }
 
     void save(DataOutput out) throws IOException {
@@ -353,11 +339,16 @@ final class MetricProcess {
         }
         silence.save(out);
         shared.save(out);
+        Packed.write(unbet, out);
+        if (quantiles.isPresent()) {
+            quantiles.get().save(out);
+        }
     }
 
     /**
      * @param format of the snapshot: from 5 on it knows of units that prove nothing new, from 6 on what counts of means left over, from 7 on
-     *            of values below a quantile's grid and of its pools, from 8 on of values that stopped coming, from 9 on of an outage of both versions
+     *            of values below a quantile's grid and of its pools, from 8 on of values that stopped coming, from 9 on of an outage of both versions,
+     *            from 10 on of money that has not entered and of {@link StepQuantiles}
      */
     void load(DataInput in, int format) throws IOException {
         for (Cells cells : new Cells[]{open, totals, past, step}) {
@@ -389,6 +380,12 @@ final class MetricProcess {
         }
         if (format >= 9) {
             shared.load(in);
+        }
+        unbet = format >= 10 ? Packed.read(in) : 0;
+        if (format >= 10 && quantiles.isPresent()) {
+            quantiles.get().load(in);
+        } else {
+            quantiles.ifPresent(each -> each.add(step, step));
         }
     }
 }

@@ -29,12 +29,17 @@ final class ProportionalPools {
         Cells check = observed.check();
         Arm needed = test.lower();
         Arm other = needed == Arm.CANARY ? Arm.STABLE : Arm.CANARY;
-        double offset = (observed.past().total() * GOLDEN) % 1;
+        double offset = offset(observed.past());
         for (int i = 0; i < PROPORTIONS.length; i++) {
             double many = Math.min(check.total(needed), PROPORTIONS[i] * check.total(other));
             pools.get(i).addPart(check, needed, many, offset);
             pools.get(i).addPart(check, other, many / PROPORTIONS[i], offset);
         }
+    }
+
+    /** For {@link Cells#addPart}: it depends only on the number of earlier values. */
+    static double offset(Cells earlier) {
+        return (earlier.total() * GOLDEN) % 1;
     }
 
     double logEvidence() {

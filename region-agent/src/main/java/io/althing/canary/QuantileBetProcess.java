@@ -13,8 +13,6 @@ import java.util.Arrays;
  */
 final class QuantileBetProcess implements BetProcess {
 
-    /** Standard deviations. */
-    private static final double BEYOND_CHANCE = 5;
     private static final double FAR_ODDS_RATIO = 2;
     private static final double LOG_CASH = StrictMath.log(0.05);
 
@@ -39,29 +37,12 @@ final class QuantileBetProcess implements BetProcess {
             current = pools.logEvidence();
             return;
         }
-        if (ofAnotherShare(check.check())) {
+        // late values are of earlier weights, which nobody declares
+        if (step.sharesDiffer(check.check(), FAR_ODDS_RATIO)) {
             newStep();
         }
         step.addAll(check.check());
         current = test.logEvidence(step);
-    }
-
-    /** Late values are of earlier weights, which nobody declares. */
-    private boolean ofAnotherShare(Cells check) {
-        if (!step.bothArms()) {
-            return false;
-        }
-        double apart = Math.abs(logOdds(check) - logOdds(step));
-        return apart > StrictMath.log(FAR_ODDS_RATIO)
-                && apart > BEYOND_CHANCE * StrictMath.sqrt(logOddsVariance(check) + logOddsVariance(step));
-    }
-
-    private static double logOdds(Cells cells) {
-        return StrictMath.log(cells.total(Arm.CANARY) / (double) cells.total(Arm.STABLE));
-    }
-
-    private static double logOddsVariance(Cells cells) {
-        return 1.0 / cells.total(Arm.CANARY) + 1.0 / cells.total(Arm.STABLE);
     }
 
     /** They are stored apart from the rest, since older snapshots lack them. */

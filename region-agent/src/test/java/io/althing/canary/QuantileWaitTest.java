@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A quantile after a wait in which a caller's batches to the stable version changed the versions' shares again and again. */
 class QuantileWaitTest {
@@ -31,9 +34,60 @@ class QuantileWaitTest {
         assertThat(check(85, 150, 150)).isInstanceOf(Verdict.Rollback.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"3000, 100", "100, 3000"})
+    void a_batch_during_a_slow_spell_of_both_versions_counts_against_neither(int canaryUsers, int stableUsers) {
+        analysis.beginStep(new StepStart(0, 0, 0, Instant.EPOCH));
+        for (int check = 0; check < 60; check++) {
+            check(50, 100, 100);
+        }
+        check(150, canaryUsers, 150, stableUsers);
+
+        assertThat(range(analysis).low()).isBetween(700_000_000L, 1_000_000_000L);
+        assertThat(range(analysis).high()).isBetween(1_000_000_000L, 1_400_000_000L);
+        assertThat(range(CanaryAnalysis.restore(analysis.settings(), analysis.snapshot()))).isEqualTo(range(analysis));
+    }
+
+    @Test
+    void a_batch_does_not_hide_what_the_step_has_shown_of_a_slow_canary() {
+        analysis.beginStep(new StepStart(0, 0, 0, Instant.EPOCH));
+        for (int check = 0; check < 60; check++) {
+            check(70, 100, 100);
+        }
+        check(70, 10, 3_000);
+
+        assertThat(range(analysis).low()).isGreaterThan(1_200_000_000L);
+    }
+
+    @Test
+    void a_restart_keeps_what_a_step_stakes_after_a_long_wait() {
+        analysis.beginStep(new StepStart(0, 5_000, 0, Instant.EPOCH));
+        check(50, 500, 500);
+        analysis.closeCheck(Instant.EPOCH, 3_000);
+        check(50, 500, 500);
+        analysis.beginStep(new StepStart(1, 5_000, 0, Instant.EPOCH));
+        CanaryAnalysis restarted = CanaryAnalysis.restore(analysis.settings(), analysis.snapshot());
+
+        for (CanaryAnalysis each : List.of(analysis, restarted)) {
+            each.record(Arm.CANARY, "latency_p95", 90.0, 200);
+            each.record(Arm.STABLE, "latency_p95", 50.0, 200);
+            each.closeCheck(Instant.EPOCH);
+        }
+
+        assertThat(restarted.evidence()).isEqualTo(analysis.evidence());
+    }
+
+    private static Effect range(CanaryAnalysis of) {
+        return of.evidence().of("latency_p95").effect().orElseThrow();
+    }
+
     private Verdict check(double canaryMillis, int canaryUsers, int stableUsers) {
+        return check(canaryMillis, canaryUsers, 50, stableUsers);
+    }
+
+    private Verdict check(double canaryMillis, int canaryUsers, double stableMillis, int stableUsers) {
         record(Arm.CANARY, canaryMillis, canaryUsers);
-        record(Arm.STABLE, 50, stableUsers);
+        record(Arm.STABLE, stableMillis, stableUsers);
         return analysis.closeCheck(Instant.EPOCH).verdict();
     }
 
