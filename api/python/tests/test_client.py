@@ -273,6 +273,11 @@ class ClientTest(unittest.TestCase):
 
         schema = {"outputs": [{"name": "low"}, {"name": "high"}]}
         self.assertEqual({"low": [3], "high": [4]}, _examples._by_name("outputs", Table(), schema))
+        Table.columns = ("high",)
+        self.assertEqual({"high": [4]}, _examples._by_name("outputs", Table(), schema))
+        Table.columns = ("low", "high", "target")
+        with self.assertRaisesRegex(althing.InvalidInput, "the examples have the inputs .*'target'"):
+            _examples._by_name("inputs", Table(), {"inputs": schema["outputs"]})
 
     def test_a_whole_test_set_as_examples_gets_a_warning(self):
         tensors = [{"name": "x", "datatype": "FP32", "shape": [-1]}]
