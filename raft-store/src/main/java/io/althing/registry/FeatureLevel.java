@@ -195,7 +195,10 @@ public final class FeatureLevel {
     /** From this level on, a rollout that waits only for room in one region counts as queued, even if another region is frozen. One that is frozen everywhere is accepted at the limit. An abort advises a rollback or stop elsewhere only in case of harm. */
     public static final int QUEUED_BESIDE_FREEZE = 38;
 
-    private static final int OF_BUILD = Math.max(QUEUED_BESIDE_FREEZE, CommandRules.newest(Command.class));
+    /** From this level on, a rollback that is refused after another one does not advise a version that no user gets. */
+    public static final int SERVED_ADVICE = 39;
+
+    private static final int OF_BUILD = Math.max(SERVED_ADVICE, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -21,6 +21,21 @@ class NamedWayBackStoryTest {
     private Town town = Town.serving();
 
     @Test
+    void a_second_person_is_not_advised_to_name_a_canary_that_has_left() {
+        town.promote(town.rollout(V2, US), US);
+        town.confirmAll();
+        RolloutId aborted = town.rollout(V3, US);
+        town.advance(aborted, US);
+        town.confirmAll();
+        town.does(OPERATOR, new Command.AbortRollout(aborted, "not today"));
+        town.confirmAll();
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+
+        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail())
+                .endsWith("If v1 does harm, too, name it: althing rollback digits v1 --reason TEXT");
+    }
+
+    @Test
     void a_second_person_who_names_no_version_leaves_the_one_that_the_first_restored() {
         restoredInUs();
         town.at(Town.NOON.plusSeconds(599));

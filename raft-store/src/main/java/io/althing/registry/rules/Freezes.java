@@ -85,8 +85,11 @@ final class Freezes {
         return models.stream().filter(name -> name.endsWith("*")
                 ? state.range(Table.MODELS, stem(name), Optional.empty(), 1).isEmpty()
                 : state.get(Table.MODELS, name).isEmpty()).findFirst()
-                .map(name -> DecisionContext.invalid("models", name, "there is no model '" + DecisionContext
-                        .brief(name, LONGEST_REASON) + "'; give a model's name, or the beginning of names and *"));
+                .map(name -> DecisionContext.invalid("models", name,
+                        "there is no model '" + DecisionContext.brief(name, LONGEST_REASON) + "'; "
+                                + (name.endsWith("*") && FeatureLevel.agreed(state) >= FeatureLevel.SERVED_ADVICE
+                                        ? "no name begins so; `althing model list` shows the names"
+                                        : "give a model's name, or the beginning of names and *")));
     }
 
     private static String stem(String name) {

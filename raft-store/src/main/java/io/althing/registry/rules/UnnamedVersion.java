@@ -105,8 +105,26 @@ final class UnnamedVersion {
                 .max(Comparator.comparingLong(LastRollback::index))
                 .map(last -> DecisionContext.notNow("which-version", command.model() + " " + last.version()
                         + " was rolled back " + Duration.between(last.at(), context.at().time()).toSeconds()
-                        + " s ago. If " + meant + " does harm, too, name it: "
-                        + typed(command.model(), meant.value(), command.regions(), command.to())));
+                        + " s ago. " + ifHarmful(context, command, meant)));
+    }
+
+    /** The newest version may be a canary that has left long ago. */
+    private static String ifHarmful(DecisionContext context, Command.RollbackModel command, VersionId meant) {
+        List<VersionId> theirs = answering(context, command);
+        List<VersionId> named = !context.follows(FeatureLevel.SERVED_ADVICE) || theirs.isEmpty()
+                || theirs.contains(meant) ? List.of(meant) : theirs;
+        return "If " + named.stream().map(VersionId::value).collect(Collectors.joining(" or "))
+                + " does harm, too, name it: "
+                + typed(command.model(), named.size() == 1 ? named.getFirst().value() : "VERSION", command.regions(),
+                        command.to().filter(to -> !context.follows(FeatureLevel.SERVED_ADVICE) || !named.contains(to)));
+    }
+
+    /** The versions that users of the regions asked for get. */
+    private static List<VersionId> answering(DecisionContext context, Command.RollbackModel command) {
+        return EmergencyRollback.in(EmergencyRollback.served(context.state(), command.model()), command.regions())
+                .stream().flatMap(t -> Stream.concat(t.stable().stream(),
+                        t.canary().filter(c -> c.live() > 0).map(CanaryShare::version).stream()))
+                .distinct().toList();
     }
 
     /** What the person is to type instead: the same command with a version. Without its regions it would quarantine that for all. */
@@ -157,12 +175,7 @@ final class UnnamedVersion {
     /** Users of the regions asked for get other versions only: either one of these does harm, or the newest is to stay away. */
     static Optional<Outcome> onlyElsewhere(DecisionContext context, Command.RollbackModel command, VersionId newest) {
         ModelName model = command.model();
-        List<ServingTarget> serving = EmergencyRollback.in(EmergencyRollback.served(context.state(), model),
-                command.regions());
-        List<VersionId> theirs = serving.stream()
-                .flatMap(t -> Stream.concat(t.stable().stream(),
-                        t.canary().filter(c -> c.live() > 0).map(CanaryShare::version).stream()))
-                .distinct().toList();
+        List<VersionId> theirs = answering(context, command);
         if (!context.follows(FeatureLevel.REGIONAL_ROLLBACK) || command.regions().isEmpty() || theirs.isEmpty()
                 || theirs.contains(newest)) {
             return Optional.empty();
