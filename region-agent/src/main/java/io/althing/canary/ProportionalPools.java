@@ -5,6 +5,7 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SplittableRandom;
 
 /**
  * Pools checks whose shares differ. Each pool takes the arms' values from every check in one fixed proportion, so that a check weighs the
@@ -14,8 +15,6 @@ final class ProportionalPools {
     /** Values of the arm that the test needs most, for each value of the other. */
     private static final int[] PROPORTIONS = {1, 4, 16};
     private static final double[] WEIGHTS = {0.5, 0.25, 0.25};
-    /** Its multiples spread evenly between 0 and 1. */
-    private static final double GOLDEN = 0.6180339887498949;
 
     private final QuantileNull test;
     private final List<Cells> pools;
@@ -29,7 +28,7 @@ final class ProportionalPools {
         Cells check = observed.check();
         Arm needed = test.lower();
         Arm other = needed == Arm.CANARY ? Arm.STABLE : Arm.CANARY;
-        double offset = offset(observed.past());
+        double offset = offset(observed.past().total() + even().total());
         for (int i = 0; i < PROPORTIONS.length; i++) {
             double many = Math.min(check.total(needed), PROPORTIONS[i] * check.total(other));
             pools.get(i).addPart(check, needed, many, offset);
@@ -37,9 +36,9 @@ final class ProportionalPools {
         }
     }
 
-    /** For {@link Cells#addPart}: it depends only on the number of earlier values. */
-    static double offset(Cells earlier) {
-        return (earlier.total() * GOLDEN) % 1;
+    /** For {@link Cells#addPart}: a hash of the number of earlier values, so that checks of one size do not always give the same ranks. */
+    static double offset(long earlier) {
+        return new SplittableRandom(earlier).nextDouble();
     }
 
     double logEvidence() {

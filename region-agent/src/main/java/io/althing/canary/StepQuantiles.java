@@ -24,7 +24,7 @@ final class StepQuantiles {
         mixed |= step.sharesDiffer(check, 1);
         long many = Math.min(check.total(Arm.CANARY), check.total(Arm.STABLE));
         for (Arm arm : Arm.values()) {
-            even.addPart(check, arm, many, ProportionalPools.offset(step));
+            even.addPart(check, arm, many, ProportionalPools.offset(step.total()));
         }
     }
 

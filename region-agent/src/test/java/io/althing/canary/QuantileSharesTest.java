@@ -10,9 +10,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A quantile after a wait in which a caller's batches to the stable version changed the versions' shares again and again. */
-class QuantileWaitTest {
+/** A quantile while the versions' shares of the values change, as with a caller's batches or under a bandit. */
+class QuantileSharesTest {
     private final Random random = new Random(7);
     private final CanaryAnalysis analysis = new CanaryAnalysis(CanarySettings.of(new MetricSettings("latency_p95",
             new MetricKind.Quantile(new BigDecimal("0.95")), HarmDirection.INCREASE,
@@ -57,6 +58,20 @@ class QuantileWaitTest {
         check(70, 10, 3_000);
 
         assertThat(range(analysis).low()).isGreaterThan(1_200_000_000L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {89, 144, 150, 233})
+    void checks_of_one_size_under_a_bandit_show_a_slow_tail(int users) {
+        analysis.beginStep(new StepStart(0, 0, 0, Instant.EPOCH));
+        analysis.shifting(true);
+        for (int check = 0; check < 60; check++) {
+            int slow = users / 9;
+            record(Arm.CANARY, 5_000, slow);
+            check(50, users - slow - users / 20, users / 20);
+        }
+
+        assertThat(range(analysis).estimateValue()).isGreaterThan(10);
     }
 
     @Test
