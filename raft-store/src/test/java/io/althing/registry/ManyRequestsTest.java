@@ -59,6 +59,9 @@ class ManyRequestsTest {
         assertThat(requests.stream().map(this::approve).filter(Outcome.Accepted.class::isInstance)).hasSize(20);
         town.does(Town.OPERATOR, new UnfreezeRollouts(freeze, List.of(), ""));
         assertThat(waits(requests.getFirst())).contains("too-many-rollouts");
+        assertThat(
+                StepGates.told(town.state(), requests.get(1), Town.AP, new Clock(Town.NOON, 0)).orElseThrow().detail())
+                .contains("so a0 (frozen) may take the room first");
     }
 
     @Test

@@ -106,19 +106,25 @@ final class RolloutLimit {
             return Optional.empty();
         }
         return wait(state, rollout).map(plain -> new StepGates.Wait(wait.rule(), wait.rule().equals(RULE)
-                ? wait.detail().replace(plain.detail(), room(state, at))
-                : wait.detail() + "; as of now it then " + room(state, at)));
+                ? wait.detail().replace(plain.detail(), room(state, rollout, at))
+                : wait.detail() + "; as of now it then " + room(state, rollout, at)));
     }
 
-    private static String room(RegistryState state, Instant at) {
+    private static String room(RegistryState state, Rollout waiting, Instant at) {
         List<Rollout> begun = approved(state).filter(rollout -> begun(state, rollout)).toList();
-        String names = begun.stream().limit(MOST_FROZEN)
-                .map(rollout -> rollout.model() + (frozen(state, rollout, at) ? " (frozen)" : ""))
-                .collect(Collectors.joining(", "));
-        return "waits for room: maxConcurrentRollouts is " + most(state) + ", and the rollouts of " + names
-                + (begun.size() > MOST_FROZEN ? " and others" : "")
+        List<Rollout> ahead = approved(state).takeWhile(rollout -> !rollout.id().equals(waiting.id()))
+                .filter(rollout -> !begun(state, rollout)).toList();
+        return "waits for room: maxConcurrentRollouts is " + most(state) + ", and the rollouts of "
+                + names(state, begun, at)
                 + " have begun. Raise that limit in the global policy, or wait for their end; an abort makes room too, but"
-                + " undoes their promotions. Waiting rollouts begin in the order of their models' names";
+                + " undoes their promotions. Waiting rollouts begin in the order of their models' names"
+                + (ahead.isEmpty() ? "" : ", so " + names(state, ahead, at) + " may take the room first");
+    }
+
+    private static String names(RegistryState state, List<Rollout> rollouts, Instant at) {
+        return rollouts.stream().limit(MOST_FROZEN)
+                .map(rollout -> rollout.model() + (frozen(state, rollout, at) ? " (frozen)" : ""))
+                .collect(Collectors.joining(", ")) + (rollouts.size() > MOST_FROZEN ? " and others" : "");
     }
 
     /** More rollouts than the limit may be due when a freeze ends, so a rollout's first step waits for room. */
