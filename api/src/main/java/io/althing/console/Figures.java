@@ -94,6 +94,11 @@ public record Figures(String region, String verdict, String reason, List<String>
                 }).orElse(this);
     }
 
+    /** A row's counts are of all steps, and a quantile's difference is of the current one. */
+    private static String tooFew(JsonNode metric) {
+        return ", too few users to tell" + (metric.path("kind").asText().equals("quantile") ? " in this step" : "");
+    }
+
     private static Figures of(AgentNews agent, JsonNode analysis) {
         String region = (agent.page().path("region").asText() + " " + agent.page().path("name").asText()).strip();
         List<Metric> metrics = new ArrayList<>();
@@ -101,7 +106,7 @@ public record Figures(String region, String verdict, String reason, List<String>
                 Arm.of(metric, "canary"), Arm.of(metric, "stable"),
                 difference(metric, false),
                 difference(metric, true)
-                        + (metric.path("difference").path("tooFewUsers").asBoolean() ? ", too few users to tell" : ""),
+                        + (metric.path("difference").path("tooFewUsers").asBoolean() ? tooFew(metric) : ""),
                 !metric.path("mode").asText().equals("dry-run"))));
         return new Figures(region,
                 agent.withoutCanary(analysis.path("model").asText())

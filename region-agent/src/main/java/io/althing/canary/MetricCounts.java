@@ -11,6 +11,8 @@ import java.util.stream.Stream;
 public record MetricCounts(String metric, ArmCounts canary, ArmCounts stable) {
     /** A few values may be trials by hand, or labels that are right by accident. */
     static final long FEWEST = 14;
+    private static final long MANY = 200;
+    private static final int FAR = 20;
 
     /**
      * Whether both versions have shown nothing but the worst: a rate's harm for all users, 0 where less is worse, as when the values never arrive, or a
@@ -38,6 +40,13 @@ public record MetricCounts(String metric, ArmCounts canary, ArmCounts stable) {
                         : arm.cells().stream().filter(cell -> cell.cell() > 0).mapToLong(ArmCounts.CellCount::count)
                                 .sum())
                 .sum() < FEWEST;
+    }
+
+    /** Whether a mean's cap is far above each of many values. The bets must allow for values up to the cap, and so learn slowly. */
+    boolean farBelowCap(MetricSettings settings) {
+        return settings.kind() instanceof MetricKind.Mean && Math.min(canary.n(), stable.n()) >= MANY
+                && Stream.of(canary, stable).flatMap(arm -> arm.cells().stream())
+                        .allMatch(cell -> cell.cell() * FAR < MixtureProcesses.scale(settings.kind()).cells());
     }
 
     MetricCounts plus(MetricCounts other) {

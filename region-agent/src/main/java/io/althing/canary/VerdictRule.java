@@ -93,8 +93,11 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     private String unproven(MetricSettings metric) {
         MetricCounts counts = counts(metric);
         if (!counts.blank(metric)) {
-            return counts.canary().n() > 0 && counts.scarce(metric)
-                    ? " (above 0 for fewer than " + MetricCounts.FEWEST + " users)"
+            if (counts.canary().n() > 0 && counts.scarce(metric)) {
+                return " (above 0 for fewer than " + MetricCounts.FEWEST + " users)";
+            }
+            return counts.farBelowCap(metric)
+                    ? " (all values are far below its cap; a lower cap needs fewer users)"
                     : "";
         }
         if (counts.canary().n() == 0 || counts.stable().n() == 0) {

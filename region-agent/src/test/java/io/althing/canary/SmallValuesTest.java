@@ -36,6 +36,18 @@ class SmallValuesTest {
                 .isInstanceOf(Verdict.Continue.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"30000, true", "40, false"})
+    void a_cap_far_above_all_values_is_named_while_the_mean_is_unproven(String cap, boolean named) {
+        CanaryAnalysis analysis = analysis(cap, HarmDirection.INCREASE, WITHIN_5_PERCENT);
+        for (Arm arm : Arm.values()) {
+            analysis.record(arm, analysis.settings().metrics().getFirst().name(), 12.0, 300);
+        }
+
+        assertThat(analysis.closeCheck(Instant.EPOCH).verdict().toString().contains("far below its cap"))
+                .isEqualTo(named);
+    }
+
     @Test
     void an_equal_version_is_promoted() {
         assertThat(decided(analysis("100", HarmDirection.INCREASE, WITHIN_5_PERCENT), 2.4, 2.4))
