@@ -33,8 +33,8 @@ final class ModelCommands {
             @Option(names = "--owner", defaultValue = "", description = "who answers for it") String owner,
             @Option(names = "--if-missing", description = "if the model exists, leave it as it is and end with exit code 0") boolean ifMissing) {
         ObjectNode body = JsonNodes.object().put("model", model.value()).put("description", description);
-        if (!owner.isEmpty()) {
-            body.put("owner", owner);
+        if (!owner.isBlank()) {
+            body.put("owner", owner.strip());
         }
         ApiRequest call = ApiRequest.post("/v1/models", body).withKey(UUID.randomUUID().toString());
         ApiClient client = cluster.client("operator");
@@ -73,7 +73,7 @@ final class ModelCommands {
             @Option(names = "--owner", paramLabel = "OWNER", description = "who answers for it") Optional<String> owner) {
         ObjectNode fields = JsonNodes.object();
         description.ifPresent(text -> fields.put("description", text));
-        owner.ifPresent(text -> fields.put("owner", text));
+        owner.ifPresent(text -> fields.put("owner", text.strip()));
         if (fields.isEmpty() || owner.filter(String::isBlank).isPresent()) {
             throw UserError.usage("give --description, or --owner with a person or a team");
         }

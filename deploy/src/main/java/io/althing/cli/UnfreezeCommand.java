@@ -136,7 +136,7 @@ final class UnfreezeCommand implements Callable<Integer> {
         return client.need(ApiRequest.get(FreezeCommand.PATH + "?consistency=linearizable")).json();
     }
 
-    private static Optional<JsonNode> only(ApiClient client, List<String> models) {
+    private Optional<JsonNode> only(ApiClient client, List<String> models) {
         List<JsonNode> all = remaining(client).path("items").valueStream().toList();
         if (all.size() <= 1) {
             return all.stream().findFirst();
@@ -165,7 +165,7 @@ final class UnfreezeCommand implements Callable<Integer> {
                                 + " --models '"
                                 + IntStream.range(0, models.size()).filter(i -> wanted.get(i).test(freeze))
                                         .mapToObj(models::get).collect(Collectors.joining(","))
-                                + "'")
+                                + "'" + (reason.isEmpty() ? "" : " --reason '" + reason.replace("'", "'\\''") + "'"))
                         .collect(Collectors.joining("\n")));
     }
 

@@ -116,9 +116,9 @@ class FreezeCommandTest {
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list(other)).answer("GET /v1/models/fraud", 200, "{}");
 
         assertThat(run("unfreeze", "--models=fruad", "--detailed-exit-codes")).isEqualTo(7);
-        assertThat(run("unfreeze", "--models=fraud")).isEqualTo(2);
+        assertThat(run("unfreeze", "--models=fraud", "--reason=it's urgent")).isEqualTo(2);
         assertThat(run("unfreeze", "--models=iris")).isZero();
-        assertThat(told.toString()).contains("althing unfreeze " + ID + " --models 'fraud'",
+        assertThat(told.toString()).contains("althing unfreeze " + ID + " --models 'fraud' --reason 'it'\\''s urgent'",
                 ID + " is lifted for iris");
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ class ScriptedRegistrationTest {
     }
 
     private int create(String... options) {
-        return run(Stream.concat(Stream.of("model", "create", "m", "--owner=ben"), Stream.of(options)));
+        return run(Stream.concat(Stream.of("model", "create", "m", "--owner=ben\r"), Stream.of(options)));
     }
 
     private int register(String... options) throws IOException {
@@ -65,6 +66,7 @@ class ScriptedRegistrationTest {
         assertThat(create("--if-missing")).isZero();
         assertThat(out.toString()).contains("m, owner olga: old");
         assertThat(err.toString()).contains("keeps its owner").doesNotContain("description");
+        assertThat(List.copyOf(region.asked).getFirst().body()).contains("\"owner\":\"ben\"");
     }
 
     @Test
