@@ -85,7 +85,7 @@ public record Figures(String region, String verdict, String reason, List<String>
                                 chart);
                     }
                     return part.share() == BasisPoints.FULL
-                            && Set.of("continue", "promote", "inconclusive", "no data").contains(verdict)
+                            && Set.of("continue", "promote", "inconclusive", "doubtful", "no data").contains(verdict)
                                     ? new Figures(region, "not compared",
                                             "No user gets the version before now, so only a metric with an slo can show new harm, and the differences are from before; "
                                                     + reason,

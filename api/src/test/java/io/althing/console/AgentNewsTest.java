@@ -12,6 +12,8 @@ import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The overview and the analyses while only an agent knows how its canary stands. */
 class AgentNewsTest {
@@ -68,14 +70,16 @@ class AgentNewsTest {
                 .contains("us-east", "not heard");
     }
 
-    @Test
-    void a_region_without_a_holdback_claims_no_comparison() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"continue", "doubtful"})
+    void a_region_without_a_holdback_claims_no_comparison(String verdict) throws Exception {
         Town alone = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(0, 86_400_000)), global -> global);
         RolloutId monitored = alone.live(Town.V2);
         Journey journey = Journey.of(alone.state(), alone.rollout(monitored),
                 StepGates.clock(alone.state(), Town.NOON));
         JsonNode agent = new ObjectMapper().readTree("""
-                {"region": "us-east", "analyses": [{"rollout": "%s", "verdict": "continue"}]}""".formatted(monitored));
+                {"region": "us-east", "analyses": [{"rollout": "%s", "verdict": "%s"}]}""".formatted(monitored,
+                verdict));
 
         assertThat(journey.parts().getLast().waits()).contains("no holdback to compare v2 with");
         assertThat(Figures.of(List.of(agent), journey).getFirst().verdict()).isEqualTo("not compared");

@@ -72,7 +72,7 @@ final class Signals {
     static Optional<String> losses(List<AgentStatus.Metric> metrics) {
         List<String> worse = new ArrayList<>();
         double sum = 0;
-        boolean measured = true;
+        double whole = 0;
         for (AgentStatus.Metric metric : metrics) {
             MetricRule rule = metric.rule();
             boolean surely = rule.mode() != MetricRule.Mode.DRY_RUN
@@ -81,11 +81,13 @@ final class Signals {
                 double allowed = allowed(metric);
                 double loss = loss(rule, metric.effect().orElseThrow().estimateValue());
                 sum += allowed > 0 ? Math.min(1, loss / allowed) : 1;
-                measured &= allowed > 0;
+                whole += allowed > 0 ? loss / allowed : Double.NaN;
                 worse.add(rule.name());
             }
         }
-        String together = measured ? words(", together by %.0f %% of what one of them may lose", 100 * sum) : "";
+        String together = Double.isNaN(whole)
+                ? ""
+                : words(", together by %.0f %% of what one of them may lose", 100 * whole);
         return sum > 1
                 ? Optional.of(String.join(" and ", worse) + " are each worse" + together)
                 : Optional.empty();

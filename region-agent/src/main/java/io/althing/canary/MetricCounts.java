@@ -42,11 +42,21 @@ public record MetricCounts(String metric, ArmCounts canary, ArmCounts stable) {
                 .sum() < FEWEST;
     }
 
-    /** Whether a mean's cap is far above each of many values. The bets must allow for values up to the cap, and so learn slowly. */
+    /**
+     * Whether a mean is made of values far below its cap, but for a tenth at most. The bets must allow for values up to the cap, and so learn
+     * slowly.
+     */
     boolean farBelowCap(MetricSettings settings) {
-        return settings.kind() instanceof MetricKind.Mean && Math.min(canary.n(), stable.n()) >= MANY
-                && Stream.of(canary, stable).flatMap(arm -> arm.cells().stream())
-                        .allMatch(cell -> cell.cell() * FAR < MixtureProcesses.scale(settings.kind()).cells());
+        if (!(settings.kind() instanceof MetricKind.Mean) || Math.min(canary.n(), stable.n()) < MANY) {
+            return false;
+        }
+        int cells = MixtureProcesses.scale(settings.kind()).cells();
+        return 10 * sumFrom(cells / FAR) <= sumFrom(0);
+    }
+
+    private double sumFrom(int lowest) {
+        return Stream.of(canary, stable).flatMap(arm -> arm.cells().stream()).filter(cell -> cell.cell() >= lowest)
+                .mapToDouble(cell -> (double) cell.cell() * cell.count()).sum();
     }
 
     MetricCounts plus(MetricCounts other) {

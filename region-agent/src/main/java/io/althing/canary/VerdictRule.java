@@ -92,19 +92,21 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
 
     private String unproven(MetricSettings metric) {
         MetricCounts counts = counts(metric);
+        // a mean's small values count as 0 until they add up to a cell
+        String orSmall = metric.kind() instanceof MetricKind.Mean ? ", unless its values are far below its cap" : "";
         if (!counts.blank(metric)) {
             if (counts.canary().n() > 0 && counts.scarce(metric)) {
-                return " (above 0 for fewer than " + MetricCounts.FEWEST + " users)";
+                return " (above 0 for fewer than " + MetricCounts.FEWEST + " users" + orSmall + ")";
             }
             return counts.farBelowCap(metric)
-                    ? " (all values are far below its cap; a lower cap needs fewer users)"
+                    ? " (nearly all values are far below its cap; a lower cap needs fewer users)"
                     : "";
         }
         if (counts.canary().n() == 0 || counts.stable().n() == 0) {
             return " (known of one version only)";
         }
         if (metric.bad() == HarmDirection.DECREASE) {
-            return " (0 for all users of both versions; check that it is sent under this name)";
+            return " (0 for all users of both versions" + orSmall + "; check that it is sent under this name)";
         }
         return metric.kind() instanceof MetricKind.Mean
                 ? " (at its cap for all users of both versions; raise the cap, which is in milliseconds for a latency)"

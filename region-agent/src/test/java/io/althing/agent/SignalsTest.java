@@ -86,6 +86,7 @@ class SignalsTest {
         assertThat(found(24_000, 936_000)).containsOnlyKeys(Finding.RISK);
         assertThat(found(24_000, 936_000).get(Finding.RISK))
                 .isEqualTo("error_rate and accuracy are each worse, together by 140 % of what one of them may lose");
+        assertThat(found(60_000, 936_000).get(Finding.RISK)).contains("together by 320 %");
     }
 
     @ParameterizedTest

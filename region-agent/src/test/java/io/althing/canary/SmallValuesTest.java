@@ -41,11 +41,23 @@ class SmallValuesTest {
     void a_cap_far_above_all_values_is_named_while_the_mean_is_unproven(String cap, boolean named) {
         CanaryAnalysis analysis = analysis(cap, HarmDirection.INCREASE, WITHIN_5_PERCENT);
         for (Arm arm : Arm.values()) {
-            analysis.record(arm, analysis.settings().metrics().getFirst().name(), 12.0, 300);
+            analysis.record(arm, analysis.settings().metrics().getFirst().name(), 12.0, 20_000);
         }
+        analysis.record(Arm.CANARY, analysis.settings().metrics().getFirst().name(), 1_600.0);
 
         assertThat(analysis.closeCheck(Instant.EPOCH).verdict().toString().contains("far below its cap"))
                 .isEqualTo(named);
+    }
+
+    @Test
+    void values_too_small_to_show_are_not_said_to_be_missing_without_a_doubt() {
+        CanaryAnalysis analysis = analysis("1000", HarmDirection.DECREASE, WITHIN_5_PERCENT);
+        for (Arm arm : Arm.values()) {
+            analysis.record(arm, analysis.settings().metrics().getFirst().name(), 0.004, 250);
+        }
+
+        assertThat(analysis.closeCheck(Instant.EPOCH).verdict().toString())
+                .contains("unless its values are far below its cap");
     }
 
     @Test
