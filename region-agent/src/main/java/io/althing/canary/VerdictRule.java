@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.math3.special.Beta;
+import java.util.stream.Collectors;
 
 /**
  * The rule that turns evidence into a verdict: a broken comparison first, then harm, then safety, then the clock.
@@ -87,7 +88,24 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                         ? ""
                         : "; not shown to be safe, since the policy does not ask for that: "
                                 + String.join(", ", unasked))
-                + (waived.metrics().isEmpty() ? "" : "; not judged: " + String.join(", ", waived.metrics()));
+                + (waived.metrics().isEmpty() ? "" : "; not judged: " + String.join(", ", waived.metrics()))
+                + settings.metrics().stream()
+                        .filter(metric -> metric.gating() && !waived.metrics().contains(metric.name()))
+                        .map(this::allowance).collect(Collectors.joining());
+    }
+
+    /** A fast model's ratio may lie far beyond its margin. */
+    private String allowance(MetricSettings metric) {
+        double margin = switch (metric.limits().promoteWithin().orElse(Threshold.ZERO)) {
+            case Threshold.Ratio ratio -> ratio.value().doubleValue();
+            case Threshold.Relative relative -> 1 + relative.value().doubleValue();
+            default -> 1;
+        };
+        return metric.kind() instanceof MetricKind.Quantile quantile && quantile.negligible() > 0 && margin > 1
+                && evidence.of(metric.name()).effect().filter(effect -> effect.estimateValue() > margin).isPresent()
+                        ? "; the margin of " + metric.name() + " is at least " + Math.round(quantile.negligible())
+                                + " ms"
+                        : "";
     }
 
     private String unproven(MetricSettings metric) {

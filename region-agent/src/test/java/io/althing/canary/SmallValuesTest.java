@@ -60,6 +60,24 @@ class SmallValuesTest {
                 .contains("unless its values are far below its cap");
     }
 
+    @ParameterizedTest
+    @CsvSource({"2.5, true", "0.5, false"})
+    void a_fast_model_that_is_proven_beyond_its_ratio_is_told_why(double canaryMillis, boolean told) {
+        var analysis = new CanaryAnalysis(CanarySettings.of(new MetricSettings("latency",
+                new MetricKind.Quantile(new BigDecimal("0.95"), 5), HarmDirection.INCREASE,
+                new Limits(new Relative(new BigDecimal("0.02")), WITHIN_5_PERCENT.promoteWithin(), Optional.empty()),
+                Standing.ordinary())));
+        Verdict verdict = null;
+        for (int check = 0; check < 20; check++) {
+            analysis.record(Arm.CANARY, "latency", canaryMillis, 500);
+            analysis.record(Arm.STABLE, "latency", 0.5, 500);
+            verdict = analysis.closeCheck(Instant.EPOCH).verdict();
+        }
+
+        assertThat(verdict).isInstanceOf(Verdict.Promote.class);
+        assertThat(verdict.toString().contains("the margin of latency is at least 5 ms")).isEqualTo(told);
+    }
+
     @Test
     void an_equal_version_is_promoted() {
         assertThat(decided(analysis("100", HarmDirection.INCREASE, WITHIN_5_PERCENT), 2.4, 2.4))
