@@ -171,9 +171,9 @@ def _by_name(side: str, given: Any, schema: Json) -> dict[str, Any]:
         raise InvalidInput(f"each of the schema's {side} needs a name, a datatype and a shape")
     names = [each["name"] for each in schema.get(side, [])]
     columns = list(given.columns) if hasattr(given, "columns") else []
-    # a frame with a single column may be the table of the first tensor
-    naming = columns != names[:1] and any(column in names for column in columns)
-    if len(names) > 1 and columns and (naming or side == "inputs"):
+    # the table of an only tensor X may have the columns X, Y and Z
+    several = len(names) > 1 and (side == "inputs" or any(column in names for column in columns))
+    if columns and (several or columns == names):
         given = {column: given[column] for column in columns}
     named = given if isinstance(given, Mapping) else dict.fromkeys(names[:1], given)
     if not named or not set(named) <= set(names):

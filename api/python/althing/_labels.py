@@ -83,7 +83,7 @@ def _items(labels: Any) -> list[dict[str, Any]]:
     if hasattr(labels, "to_dicts"):
         return list(labels.to_dicts())
     if hasattr(labels, "columns") and hasattr(labels, "to_dict"):
-        ids_in_index = by_index and not {"requestId", "unit"} & set(labels.columns)
+        ids_in_index = by_index and not {"requestId", index_name} & set(labels.columns)
         return list((labels.reset_index() if ids_in_index else labels).to_dict("records"))
     if hasattr(labels, "items"):
         if "requestId" in labels or "unit" in labels:

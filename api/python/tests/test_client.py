@@ -264,6 +264,12 @@ class ClientTest(unittest.TestCase):
         table = SimpleNamespace(index=SimpleNamespace(name="unit"), columns=list(rows[0]), to_dict=lambda form: rows)
         self.assertEqual(rows, _labels._items(table))
 
+    def test_a_tables_index_of_requests_is_not_left_out_for_a_column_of_users(self):
+        rows = [{"requestId": "r-1", "unit": "ann", "label": 1}]
+        table = SimpleNamespace(index=SimpleNamespace(name="requestId"), columns=["unit", "label"], to_dict=None)
+        table.reset_index = lambda: SimpleNamespace(to_dict=lambda form: rows)
+        self.assertEqual(rows, _labels._items(table))
+
     def test_a_table_whose_columns_name_tensors_gives_each_its_column(self):
         class Table:
             columns = ("low", "high")
@@ -275,6 +281,7 @@ class ClientTest(unittest.TestCase):
         self.assertEqual({"low": [3], "high": [4]}, _examples._by_name("outputs", Table(), schema))
         Table.columns = ("high",)
         self.assertEqual({"high": [4]}, _examples._by_name("outputs", Table(), schema))
+        self.assertEqual({"high": [4]}, _examples._by_name("inputs", Table(), {"inputs": [{"name": "high"}]}))
         Table.columns = ("low", "high", "target")
         with self.assertRaisesRegex(althing.InvalidInput, "the examples have the inputs .*'target'"):
             _examples._by_name("inputs", Table(), {"inputs": schema["outputs"]})
