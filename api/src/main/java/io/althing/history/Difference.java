@@ -114,12 +114,13 @@ public record Difference(VersionId before, List<FieldChange> changes) {
     private static Json unshared(Map<String, Json> own, Map<String, Json> other) {
         Map<String, Json> fields = new TreeMap<>(own);
         fields.replaceAll((field, value) -> {
-            List<String> others = new ArrayList<>(items(other.get(field)));
+            List<String> theirs = items(other.getOrDefault(field, new Json.JArray(List.of())));
+            List<String> others = new ArrayList<>(theirs);
             others.removeAll(items(value));
             Comparator<String> unpairedLast = Comparator
                     .comparing(item -> others.stream().noneMatch(each -> name(each).equals(name(item))));
             return value instanceof Json.JArray
-                    ? new Json.JArray(items(value).stream().filter(item -> !items(other.get(field)).contains(item))
+                    ? new Json.JArray(items(value).stream().filter(item -> !theirs.contains(item))
                             .sorted(unpairedLast.thenComparing(Comparator.naturalOrder())).<Json>map(Json::string)
                             .toList())
                     : value;

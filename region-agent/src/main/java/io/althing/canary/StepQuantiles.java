@@ -22,7 +22,7 @@ final class StepQuantiles {
             return;
         }
         mixed |= step.sharesDiffer(check, 1);
-        long many = Math.min(check.total(Arm.CANARY), check.total(Arm.STABLE));
+        double many = (double) Math.min(check.total(Arm.CANARY), check.total(Arm.STABLE));
         for (Arm arm : Arm.values()) {
             even.addPart(check, arm, many, ProportionalPools.offset(step.total()));
         }

@@ -67,12 +67,12 @@ class SmallValuesTest {
                 new MetricKind.Quantile(new BigDecimal("0.95"), 5), HarmDirection.INCREASE,
                 new Limits(new Relative(new BigDecimal("0.02")), WITHIN_5_PERCENT.promoteWithin(), Optional.empty()),
                 Standing.ordinary())));
-        Verdict verdict = null;
         for (int check = 0; check < 20; check++) {
             analysis.record(Arm.CANARY, "latency", canaryMillis, 500);
             analysis.record(Arm.STABLE, "latency", 0.5, 500);
-            verdict = analysis.closeCheck(Instant.EPOCH).verdict();
+            analysis.closeCheck(Instant.EPOCH);
         }
+        Verdict verdict = analysis.closeCheck(Instant.EPOCH).verdict();
 
         assertThat(verdict).isInstanceOf(Verdict.Promote.class);
         assertThat(verdict.toString().contains("the margin of latency is at least 5 ms")).isEqualTo(told);
