@@ -99,6 +99,19 @@ public record Figures(String region, String verdict, String reason, List<String>
         return ", too few users to tell" + (metric.path("kind").asText().equals("quantile") ? " in this step" : "");
     }
 
+    /** Whether the difference of a rate's totals lies outside its range, as after a fault of both versions in a large step. */
+    private static boolean totalsMislead(JsonNode metric) {
+        JsonNode effect = metric.path("difference");
+        double harm = failed(metric.path("canary")) - failed(metric.path("stable"));
+        double ofTotals = metric.path("bad").asText().equals("decrease") ? -harm : harm;
+        return isRate(metric) && !effect.isMissingNode()
+                && (ofTotals < effect.path("low").asDouble() || ofTotals > effect.path("high").asDouble());
+    }
+
+    private static double failed(JsonNode arm) {
+        return arm.path("bad").asDouble() / arm.path("n").asDouble();
+    }
+
     private static Figures of(AgentNews agent, JsonNode analysis) {
         String region = (agent.page().path("region").asText() + " " + agent.page().path("name").asText()).strip();
         List<Metric> metrics = new ArrayList<>();
@@ -106,7 +119,8 @@ public record Figures(String region, String verdict, String reason, List<String>
                 Arm.of(metric, "canary"), Arm.of(metric, "stable"),
                 difference(metric, false),
                 difference(metric, true)
-                        + (metric.path("difference").path("tooFewUsers").asBoolean() ? tooFew(metric) : ""),
+                        + (metric.path("difference").path("tooFewUsers").asBoolean() ? tooFew(metric) : "")
+                        + (totalsMislead(metric) ? "; compared check by check, so the totals beside it mislead" : ""),
                 !metric.path("mode").asText().equals("dry-run"))));
         return new Figures(region,
                 agent.withoutCanary(analysis.path("model").asText())

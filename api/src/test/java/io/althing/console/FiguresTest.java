@@ -33,6 +33,12 @@ class FiguresTest {
     }
 
     @Test
+    void totals_that_lie_outside_the_range_are_said_to_mislead() throws IOException {
+        assertThat(whereLessIsWorse("rate", 100).range()).endsWith("the totals beside it mislead");
+        assertThat(whereLessIsWorse("rate", 50).range()).doesNotContain("mislead");
+    }
+
+    @Test
     void a_signal_is_shown_with_its_name() throws IOException {
         String agent = """
                 {"analyses": [{"rollout": "%s", "signals": {"drift": "age has moved"}}]}""".formatted(ROLLOUT);

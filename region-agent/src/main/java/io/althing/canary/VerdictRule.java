@@ -3,6 +3,7 @@ package io.althing.canary;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.evidence.SloWords;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,11 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         return (unasked.isEmpty()
                 ? "every gating metric is within its margin"
                 : "every metric that has a promoteWithin is within it")
-                + ", wrong at most once in " + inverse(settings.alpha().promote())
+                + ", wrong at most once in "
+                + BigDecimal.ONE
+                        .divide(settings.alpha().promote().multiply(BigDecimal.valueOf(settings.alpha().shares())),
+                                MathContext.DECIMAL32)
+                        .longValue()
                 + (unasked.isEmpty()
                         ? ""
                         : "; not shown to be safe, since the policy does not ask for that: "
