@@ -28,7 +28,9 @@ def plain(value: Any) -> Any:
     if hasattr(value, "tolist"):
         return value.tolist()
     if hasattr(value, "to_numpy"):
-        return value.to_numpy().tolist()
+        # columns of several kinds of numbers would all become floats, which round large ids
+        kinds = {getattr(each, "kind", None) for each in getattr(value, "dtypes", ())}
+        return (value.to_numpy(dtype=object) if len(kinds) > 1 and kinds <= set("iuf") else value.to_numpy()).tolist()
     return value
 
 

@@ -270,6 +270,12 @@ class ClientTest(unittest.TestCase):
         table.reset_index = lambda: SimpleNamespace(to_dict=lambda form: rows)
         self.assertEqual(rows, _labels._items(table))
 
+    def test_a_table_of_integers_and_floats_keeps_large_ids(self):
+        row = [2**62 + 1, 3.0]
+        table = SimpleNamespace(dtypes=[SimpleNamespace(kind="i"), SimpleNamespace(kind="f")])
+        table.to_numpy = lambda dtype=float: SimpleNamespace(tolist=lambda: [row if dtype is object else list(map(float, row))])
+        self.assertEqual([row], _values.plain(table))
+
     def test_a_table_whose_columns_name_tensors_gives_each_its_column(self):
         class Table:
             columns = ("low", "high")

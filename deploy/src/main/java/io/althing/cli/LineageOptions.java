@@ -51,12 +51,18 @@ final class LineageOptions {
                     each.getValue().isValueNode() ? each.getValue().asText() : each.getValue().toString()));
             parameters.forEach(all::put);
         }
-        TEXTS.stream().filter(field -> told.path(field).isTextual() || told.path(field).isIntegralNumber())
-                .forEach(field -> told.put(field, told.get(field).asText().strip()));
+        TEXTS.stream().filter(field -> told.path(field).isTextual() || told.path(field).isNumber())
+                .forEach(field -> told.put(field, text(told.path(field))));
         add(told, "features", features);
         add(told, "components", components);
         base.ifPresent(version -> told.put("base", version.value()));
         return told;
+    }
+
+    private static String text(JsonNode value) {
+        return value.isFloatingPointNumber() && Double.isFinite(value.asDouble())
+                ? value.decimalValue().toPlainString()
+                : value.asText().strip();
     }
 
     private static void add(ObjectNode told, String field, List<Dependency> more) {

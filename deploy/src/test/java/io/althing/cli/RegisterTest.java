@@ -91,7 +91,7 @@ class RegisterTest {
     void a_lineage_may_hold_the_nan_null_numbers_and_line_ends_that_scripts_write() throws Exception {
         Path model = MODELS.resolve("sklearn-default/model.onnx");
         Path lineage = Files.writeString(directory.resolve("lineage.json"),
-                "{\"parent\": null, \"run\": 4711, \"code\": \"4f2a\\n\", \"parameters\": {\"missing\": NaN}}");
+                "{\"parent\": null, \"run\": 1799150000.25, \"trainer\": 4711, \"code\": \"4f2a\\n\", \"parameters\": {\"missing\": NaN}}");
         try (var region = new FakeRegion("us-east")) {
             region.answer("PUT /v1/artifacts/" + ArtifactFile.of(model).digest(), 201, "{}");
             region.answer("POST /v1/models/m/versions", 201, "{}");
@@ -99,7 +99,8 @@ class RegisterTest {
             assertThat(register(region, model, "--lineage", lineage.toString())).as(told.toString()).isZero();
 
             assertThat(List.copyOf(region.asked).getLast().body())
-                    .contains("\"lineage\":{\"run\":\"4711\",\"code\":\"4f2a\",\"parameters\":{\"missing\":\"NaN\"}}");
+                    .contains(
+                            "\"lineage\":{\"run\":\"1799150000.25\",\"trainer\":\"4711\",\"code\":\"4f2a\",\"parameters\":{\"missing\":\"NaN\"}}");
         }
     }
 
