@@ -22,7 +22,6 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.Window;
-import io.althing.registry.rules.StepGates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -163,7 +162,7 @@ class RolloutPlannerTest {
     @Test
     void a_region_that_was_silent_in_its_freeze_is_given_up_before_it_takes_a_step() {
         Town town = Town.serving();
-        Instant end = StepGates.clock(town.state(), Instant.EPOCH).time().plus(Duration.ofHours(1));
+        Instant end = NOW.plus(Duration.ofHours(1));
         town.does(Town.OPERATOR, new FreezeRollouts(new FreezeId("01JAAAAAAAAAAAAAAAAAA00001"), end, List.of(Town.AP),
                 List.of(), "maintenance"));
         town.rollout(Town.V2, Town.AP);
@@ -172,7 +171,8 @@ class RolloutPlannerTest {
         Plan atTheEnd = planner.plan(town.state(), end.plusMillis(1));
         assertThat(atTheEnd.due()).isEmpty();
         assertThat(atTheEnd.clock()).isTrue();
-        town.passes(Duration.ofHours(1).toMillis());
+        town.at(end.plusMillis(1));
+        town.passes(500);
         assertThat(commands(town)).startsWith(new Command.GiveUpRegion(Town.AP));
     }
 
