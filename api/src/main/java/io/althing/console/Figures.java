@@ -99,8 +99,8 @@ public record Figures(String region, String verdict, String reason, List<String>
         return ", too few users to tell" + (metric.path("kind").asText().equals("quantile") ? " in this step" : "");
     }
 
-    /** Whether the difference of a rate's totals lies outside its range, as after a fault of both versions in a large step. */
-    private static boolean totalsMislead(JsonNode metric) {
+    /** Whether the difference of a rate's totals lies outside its range. Either may be the one to believe. */
+    private static boolean totalsDiffer(JsonNode metric) {
         JsonNode effect = metric.path("difference");
         double harm = failed(metric.path("canary")) - failed(metric.path("stable"));
         double ofTotals = metric.path("bad").asText().equals("decrease") ? -harm : harm;
@@ -120,7 +120,9 @@ public record Figures(String region, String verdict, String reason, List<String>
                 difference(metric, false),
                 difference(metric, true)
                         + (metric.path("difference").path("tooFewUsers").asBoolean() ? tooFew(metric) : "")
-                        + (totalsMislead(metric) ? "; compared check by check, so the totals beside it mislead" : ""),
+                        + (totalsDiffer(metric)
+                                ? "; the totals say otherwise, as when harm began late or both versions failed for a while"
+                                : ""),
                 !metric.path("mode").asText().equals("dry-run"))));
         return new Figures(region,
                 agent.withoutCanary(analysis.path("model").asText())
@@ -144,7 +146,8 @@ public record Figures(String region, String verdict, String reason, List<String>
         return switch (metric.path("kind").asText()) {
             case "rate" -> {
                 double percent = less ? -100 : 100;
-                int digits = Math.clamp((long) Math.ceil(-Math.log10(Math.abs(high - low))) - 1, 1, 5);
+                int digits = Math.clamp((long) Math.ceil(-Math.log10(Math.abs(high - low))) - 1,
+                        Math.abs(high - low) < 0.1 ? 2 : 1, 5);
                 yield range
                         ? judged("%." + digits + "f", percent * Math.clamp(low, -1, 1)) + " to "
                                 + judged("%." + digits + "f", percent * Math.clamp(high, -1, 1))

@@ -33,9 +33,9 @@ class FiguresTest {
     }
 
     @Test
-    void totals_that_lie_outside_the_range_are_said_to_mislead() throws IOException {
-        assertThat(whereLessIsWorse("rate", 100).range()).endsWith("the totals beside it mislead");
-        assertThat(whereLessIsWorse("rate", 50).range()).doesNotContain("mislead");
+    void totals_that_lie_outside_the_range_are_pointed_out() throws IOException {
+        assertThat(whereLessIsWorse("rate", 100).range()).contains("the totals say otherwise", "harm began late");
+        assertThat(whereLessIsWorse("rate", 50).range()).doesNotContain("totals");
     }
 
     @Test
