@@ -236,13 +236,15 @@ final class Chromium implements AutoCloseable {
                 + JSON.writeValueAsString(text));
     }
 
-    /** Chooses files in a file input. */
+    /** Chooses files in a file input, and waits until the browser has noted their size and time. */
     void choose(String selector, Path... files) throws Exception {
         String input = ask("Runtime.evaluate",
                 Map.of("expression", "document.querySelector(" + JSON.writeValueAsString(selector) + ")"))
                 .at("/result/objectId").asText();
         ask("DOM.setFileInputFiles", Map.of("objectId", input, "files",
                 Stream.of(files).map(file -> file.toAbsolutePath().normalize().toString()).toList()));
+        ask("Runtime.callFunctionOn", Map.of("objectId", input, "functionDeclaration",
+                "function () { return [...this.files].map(file => file.size); }"));
     }
 
     /** A window of this size, light or dark. */
