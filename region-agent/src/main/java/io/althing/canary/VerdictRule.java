@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * The rule that turns evidence into a verdict: a broken comparison first, then harm, then safety, then the clock.
  *
- * @param recent each metric's counts of the step and of its last check
+ * @param recent each metric's counts of the last check, then of its step
  */
 record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals totals, List<MetricCounts> recent) {
 
@@ -96,21 +96,29 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 + (waived.metrics().isEmpty() ? "" : "; not judged: " + String.join(", ", waived.metrics()))
                 + settings.metrics().stream()
                         .filter(metric -> metric.gating() && !waived.metrics().contains(metric.name()))
-                        .map(this::allowance).collect(Collectors.joining());
+                        .map(this::beyondMargin).collect(Collectors.joining());
     }
 
-    /** A fast model's ratio may lie far beyond its margin. */
-    private String allowance(MetricSettings metric) {
+    /** Why a proven quantile's ratio lies beyond its margin: the model is fast, or the proof is of earlier checks. */
+    private String beyondMargin(MetricSettings metric) {
         double margin = switch (metric.limits().promoteWithin().orElse(Threshold.ZERO)) {
             case Threshold.Ratio ratio -> ratio.value().doubleValue();
             case Threshold.Relative relative -> 1 + relative.value().doubleValue();
             default -> 1;
         };
-        return metric.kind() instanceof MetricKind.Quantile quantile && quantile.negligible() > 0 && margin > 1
-                && evidence.of(metric.name()).effect().filter(effect -> effect.estimateValue() > margin).isPresent()
-                        ? "; the margin of " + metric.name() + " is at least " + Math.round(quantile.negligible())
-                                + " ms"
-                        : "";
+        double seen = evidence.of(metric.name()).effect().map(Effect::estimateValue).orElse(0.0);
+        if (!(metric.kind() instanceof MetricKind.Quantile quantile) || metric.bad() != HarmDirection.INCREASE
+                || margin <= 1 || seen <= margin) {
+            return "";
+        }
+        double stable = Level.of(quantile, lately(metric.name()).getLast().stable()).orElse(0);
+        return quantile.negligible() > 0 && (seen - 1) * stable <= quantile.negligible()
+                ? "; the margin of " + metric.name() + " is at least " + Math.round(quantile.negligible()) + " ms"
+                : "; for " + metric.name() + " that was shown earlier, and its present estimate lies beyond the margin";
+    }
+
+    private List<MetricCounts> lately(String metric) {
+        return recent.stream().filter(each -> each.metric().equals(metric)).toList();
     }
 
     private String unproven(MetricSettings metric) {
@@ -171,7 +179,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     }
 
     private String besideStable(MetricCounts counts, double allowed) {
-        List<MetricCounts> lately = recent.stream().filter(each -> each.metric().equals(counts.metric())).toList();
+        List<MetricCounts> lately = lately(counts.metric());
         if (lately.stream().allMatch(each -> each.stable().n() == 0)
                 || lately.stream().anyMatch(VerdictRule::plainlyWorse)) {
             return "";

@@ -79,6 +79,27 @@ class SmallValuesTest {
     }
 
     @Test
+    void a_slow_model_that_worsens_after_its_proof_is_not_excused_by_5_ms() {
+        var analysis = new CanaryAnalysis(CanarySettings.of(new MetricSettings("latency",
+                new MetricKind.Quantile(new BigDecimal("0.95"), 5), HarmDirection.INCREASE,
+                new Limits(new Relative(new BigDecimal("0.02")), WITHIN_5_PERCENT.promoteWithin(), Optional.empty()),
+                Standing.ordinary())));
+        for (int check = 0; check < 20; check++) {
+            analysis.record(Arm.CANARY, "latency", 200.0, 500);
+            analysis.record(Arm.STABLE, "latency", 200.0, 500);
+            analysis.closeCheck(Instant.EPOCH);
+        }
+        analysis.beginStep(new StepStart(1, 5000, Instant.EPOCH));
+        for (Arm arm : Arm.values()) {
+            analysis.record(arm, "latency", 200.0, arm == Arm.CANARY ? 470 : 480);
+            analysis.record(arm, "latency", 900.0, arm == Arm.CANARY ? 30 : 20);
+        }
+
+        assertThat(analysis.closeCheck(Instant.EPOCH).verdict()).isInstanceOf(Verdict.Promote.class).asString()
+                .contains("for latency that was shown earlier").doesNotContain("5 ms");
+    }
+
+    @Test
     void an_equal_version_is_promoted() {
         assertThat(decided(analysis("100", HarmDirection.INCREASE, WITHIN_5_PERCENT), 2.4, 2.4))
                 .isInstanceOf(Verdict.Promote.class);
