@@ -24,11 +24,11 @@ final class MetricWords {
 
     private MetricWords() {}
 
-    /** What each metric shows and how sure that is, the troubled ones first, then what else was seen; as many as fit after the caveat. */
+    /** What each metric shows and how sure that is, the surest harm first, then what else was seen; as many as fit after the caveat. */
     static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
-                .sorted(Comparator
-                        .comparing(metric -> !(metric.failed() || Signals.worse(metric) || Signals.large(metric))))
+                .sorted(Comparator.comparing(AgentStatus.Metric::failed).thenComparing(Signals::worse)
+                        .thenComparing(Signals::large).reversed())
                 .flatMap(metric -> metric.effect().stream()
                         .map(effect -> (Signals.aheadOfInterval(metric)
                                 ? estimate(metric.rule(), effect)

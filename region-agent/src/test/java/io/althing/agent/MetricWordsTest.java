@@ -67,6 +67,15 @@ class MetricWordsTest {
     }
 
     @Test
+    void proven_harm_comes_before_a_large_loss_that_may_be_chance() {
+        var noisy = errors("noisy", 15, points(1), Optional.empty());
+        var bad = errors("bad", 5, points(1), Optional.empty());
+
+        assertThat(figures(List.of(noisy, new AgentStatus.Metric(bad.rule(), bad.counts(), bad.effect(), true))))
+                .startsWith("bad ").contains("; noisy ");
+    }
+
+    @Test
     void a_loss_beyond_what_may_be_promoted_is_large_even_if_no_rollback_would_follow() {
         assertThat(figures(List.of(errors("errors", 15, points(50), Optional.of(points(2))))))
                 .contains("too few users");
