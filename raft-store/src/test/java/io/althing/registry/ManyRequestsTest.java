@@ -80,6 +80,20 @@ class ManyRequestsTest {
     }
 
     @Test
+    void a_rollout_that_stays_frozen_is_not_said_to_take_the_room_of_a_fix() {
+        List<RolloutId> queued = List.of(request(1), request(2));
+        town.advance(town.rollout(Town.V2), Town.AP);
+        freeze("a1");
+        FreezeId own = freeze("a2");
+        queued.forEach(this::approve);
+        town.does(Town.OPERATOR, new UnfreezeRollouts(own, List.of(), ""));
+
+        assertThat(
+                StepGates.told(town.state(), queued.getLast(), Town.AP, new Clock(Town.NOON, 0)).orElseThrow().detail())
+                .contains("waits for room").doesNotContain("a1");
+    }
+
+    @Test
     void twenty_frozen_rollouts_wait_beyond_the_limit() {
         List<RolloutId> requests = IntStream.range(0, 22).mapToObj(this::request).toList();
         freeze("a*");

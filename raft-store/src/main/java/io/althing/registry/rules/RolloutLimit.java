@@ -113,12 +113,20 @@ final class RolloutLimit {
     private static String room(RegistryState state, Rollout waiting, Instant at) {
         List<Rollout> begun = approved(state).filter(rollout -> begun(state, rollout)).toList();
         List<Rollout> ahead = approved(state).takeWhile(rollout -> !rollout.id().equals(waiting.id()))
-                .filter(rollout -> !begun(state, rollout)).toList();
+                .filter(rollout -> !begun(state, rollout) && (held(state, waiting, at) || !held(state, rollout, at)))
+                .toList();
         return "waits for room: maxConcurrentRollouts is " + most(state) + ", and the rollouts of "
                 + names(state, begun, at)
                 + " have begun. Raise that limit in the global policy, or wait for their end; an abort makes room too, but"
                 + " undoes their promotions. Waiting rollouts begin in the order of their models' names"
                 + (ahead.isEmpty() ? "" : ", so " + names(state, ahead, at) + " may take the room first");
+    }
+
+    /** Whether it could not begin even if there were room. */
+    private static boolean held(RegistryState state, Rollout rollout, Instant at) {
+        return rollout.state() == Rollout.State.PAUSED || Rollbacks.parts(state, rollout).stream()
+                .filter(part -> !part.previous().equals(Optional.of(rollout.version())))
+                .allMatch(part -> Freezes.holding(state, rollout, part, at).isPresent());
     }
 
     private static String names(RegistryState state, List<Rollout> rollouts, Instant at) {
