@@ -36,12 +36,11 @@ final class CheckHistory {
         this.earlier = earlier;
         this.toFailed = RolloutHistory.FAILED.toDouble()
                 - LogWealth.of(-StrictMath.log(subject.settings().alpha().rollback().doubleValue())).toDouble();
-        EvidenceReplay.replay(subject.settings(), List.of(), checks).forEach(this::note);
+        EvidenceReplay.replay(subject.settings(), List.of(), checks).forEach(this::draw);
     }
 
-    void add(Check check) {
-        checks.add(check.counts());
-        note(check);
+    void add(CheckCounts counts) {
+        checks.add(counts);
         if (JoinedChecks.join(checks)) {
             Set<Long> kept = checks.stream().map(CheckCounts::index).collect(Collectors.toSet());
             wealth.keySet().retainAll(kept);
@@ -49,15 +48,13 @@ final class CheckHistory {
         }
     }
 
-    private void note(Check check) {
-        RegionEvidence evidence = evidence(check);
+    /** Draws the check's point, also in place of one that a replay of joined checks gave only roughly. Returns its evidence. */
+    RegionEvidence draw(Check check) {
+        RegionEvidence evidence = alpha.of(EvidenceReport.of(policy, check, earlier + check.counts().index()));
         wealth.put(check.counts().index(), LogWealth.of(check.evidence().rollback().toDouble() + toFailed));
         path.put(check.counts().index(), new AgentStatus.Point(evidence.check(), evidence.rollback().toDouble(),
                 -StrictMath.log(policy.analysis().alphaRollback().doubleValue()), evidence.promote().toDouble()));
-    }
-
-    RegionEvidence evidence(Check check) {
-        return alpha.of(EvidenceReport.of(policy, check, earlier + check.counts().index()));
+        return evidence;
     }
 
     List<CheckCounts> checks() {

@@ -99,7 +99,7 @@ final class RolloutAnalysis {
         last = Optional.of(check);
         ofLastStep = analysis.ofStep();
         lasted = analysis.lasted(check.closedAt());
-        evidence = history.evidence(check);
+        evidence = history.draw(check);
     }
 
     /**
@@ -281,7 +281,7 @@ final class RolloutAnalysis {
         PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Mirror.class)
                 .ifPresent(copies -> Feed.mirrored(analysis, subject.policy(), windows));
         Check check = analysis.closeCheck(now.wall());
-        history.add(check);
+        history.add(check.counts());
         note(check);
         current = true;
         time.judged(state());

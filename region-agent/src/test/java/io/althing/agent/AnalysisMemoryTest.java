@@ -59,6 +59,7 @@ class AnalysisMemoryTest extends AnalysisSetUp {
             assertThat(each.totals()).as("nobody is forgotten").first().extracting(seen -> seen.stable().n())
                     .isEqualTo(3_000 * WELL.stable().requests());
         }
+        assertThat(second.path().getLast()).isEqualTo(whole.path().getLast());
         second.check(HARM, at(2_000_000));
         whole.check(HARM, at(2_000_000));
         assertThat(second.state().evidence()).isEqualTo(whole.state().evidence());
