@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** When a region goes back without asking anybody. */
@@ -66,11 +67,12 @@ public final class SafetyPlan {
         };
     }
 
+    /** From the monitoring on, the target decides. When a partition heals, the news of a later phase comes before the contact is fresh. */
     private static Optional<AgentAction> partition(AgentPlan.Situation now, RegionView.Part part,
             ActualWeights actual) {
         RegionPolicy.Partition rule = part.policy().partition();
         Duration silence = now.now().since(now.local().contact().freshAt());
-        boolean due = part.part().phase() != RegionRollout.Phase.MONITORING
+        boolean due = Set.of(RegionRollout.Phase.WAITING, RegionRollout.Phase.CANARY).contains(part.part().phase())
                 && rule.onPartition() == RegionPolicy.OnPartition.ROLLBACK && actual.canaryWeight() > 0
                 && silence.toMillis() >= rule.afterMillis()
                 && now.view().targets().stream().noneMatch(

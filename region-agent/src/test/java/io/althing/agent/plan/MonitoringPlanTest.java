@@ -18,6 +18,7 @@ import io.althing.registry.VersionId;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
 import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.RouteTarget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a region says that its monitoring is over. The version before is kept for an hour. */
+/** How a region's monitoring ends. The version before is kept for an hour. */
 class MonitoringPlanTest {
     private static final Region AP = new Region("ap-south");
     private static final ModelName DIGITS = new ModelName("digits");
@@ -80,37 +81,63 @@ class MonitoringPlanTest {
         assertThat(ends(NOW.wall(), INDEX - 1, Duration.ofHours(2))).isFalse();
     }
 
+    @Test
+    void a_promotion_that_a_healing_partition_brings_takes_the_version_from_nobody() {
+        assertThat(afterAnHourAlone(V2, RegionRollout.Phase.PROMOTED)).noneMatch(
+                action -> action instanceof AgentAction.LocalRollback || action instanceof AgentAction.ApplyTarget);
+    }
+
+    @Test
+    void a_rollback_that_it_brings_is_followed_at_once_and_not_blamed_on_the_partition() {
+        assertThat(afterAnHourAlone(V1, RegionRollout.Phase.ROLLED_BACK))
+                .noneMatch(AgentAction.LocalRollback.class::isInstance)
+                .contains(new AgentAction.ApplyTarget(
+                        new RouteTarget(DIGITS, INDEX + 1, Optional.of(V1), Optional.empty())));
+    }
+
+    private List<AgentAction> afterAnHourAlone(VersionId stable, RegionRollout.Phase phase) {
+        var target = new ServingTarget(DIGITS, AP, Optional.of(stable), Optional.empty(), INDEX + 1, Optional.empty(),
+                Optional.empty());
+        var contact = new LocalState.Contact(NOW.nanos() - Duration.ofHours(1).toNanos(), false, 0);
+        return AgentPlan.plan(view(target, phase), local(contact, NOW.wall(), INDEX, Duration.ofHours(1)), NOW)
+                .actions();
+    }
+
     private boolean ends(Instant confirmed, long servedIndex, Duration served) {
         return ends(confirmed, servedIndex == INDEX ? confirmed : confirmed.minus(served), servedIndex, served);
     }
 
     private boolean ends(Instant confirmed, Instant placed, long servedIndex, Duration served) {
+        var target = new ServingTarget(DIGITS, AP, Optional.of(V1),
+                Optional.of(new CanaryShare(ROLLOUT, V2, 10_000, "salt")), INDEX,
+                Optional.of(new ServingTarget.Actual(INDEX, Optional.of(V1), Optional.of(V2), 10_000, confirmed)),
+                Optional.empty());
+        LocalState local = local(new LocalState.Contact(NOW.nanos(), true, 0), placed, servedIndex, served);
+        return AgentPlan.plan(view(target, RegionRollout.Phase.MONITORING), local, NOW).actions().stream().anyMatch(
+                action -> action instanceof AgentAction.Tell tell
+                        && tell.command() instanceof Command.ReportStepPassed);
+    }
+
+    private static LocalState local(LocalState.Contact contact, Instant placed, long servedIndex, Duration served) {
         long since = NOW.nanos() - served.toNanos();
         var actual = new ActualWeights(DIGITS, servedIndex, Optional.of(V1),
                 Optional.of(new CanaryShare(ROLLOUT, V2, 10_000, "salt")), Optional.empty());
         var analysis = new AnalysisState(DIGITS, ROLLOUT, 0, 10_000, since, RegionEvidence.none(),
                 AnalysisState.AnalysisResult.CONTINUE, "", 500, 0);
-        var local = new LocalState(AP, Optional.empty(), new LocalState.Contact(NOW.nanos(), true, 0),
+        return new LocalState(AP, Optional.empty(), contact,
                 Map.of(DIGITS, new LocalState.Placed(actual, new AgentTime(since, placed))),
                 Set.of(new LocalState.Hosted(DIGITS, V1), new LocalState.Hosted(DIGITS, V2)), Map.of(),
                 Map.of(ROLLOUT, analysis), Outbox.empty(), Map.of(), Map.of(),
                 new LocalState.Asked(Set.of(), Set.of()));
-        return AgentPlan.plan(view(confirmed), local, NOW).actions().stream().anyMatch(
-                action -> action instanceof AgentAction.Tell tell
-                        && tell.command() instanceof Command.ReportStepPassed);
     }
 
-    private RegionView view(Instant confirmed) {
-        var target = new ServingTarget(DIGITS, AP, Optional.of(V1),
-                Optional.of(new CanaryShare(ROLLOUT, V2, 10_000, "salt")), INDEX,
-                Optional.of(new ServingTarget.Actual(INDEX, Optional.of(V1), Optional.of(V2), 10_000, confirmed)),
-                Optional.empty());
+    private RegionView view(ServingTarget target, RegionRollout.Phase phase) {
         var rollout = new Rollout(ROLLOUT, DIGITS, V2, Rollout.Kind.CANARY, 1, List.of(AP), "salt",
                 Rollout.State.MONITORING, "olga", List.of("olga"), "", List.of(), Optional.empty(), Optional.empty(),
                 "",
                 Instant.EPOCH, Optional.empty(), INDEX);
         RegionRollout part = RegionRollout.waiting(ROLLOUT, AP, Optional.of(V1), 0, 1).advanced(0, 10_000, 0,
-                RegionRollout.Phase.MONITORING, INDEX);
+                phase, INDEX);
         return new RegionView(AP, "town", INDEX, 0, 1, List.of(target),
                 List.of(new RegionView.Part(rollout, part, policy)), List.of(), Optional.empty(), List.of(),
                 Optional.empty(), Policies.builtInGlobal(List.of(AP)), new TreeMap<>());
