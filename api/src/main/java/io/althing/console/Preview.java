@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 /** What a button would do if the reader pressed it now, in words for its dialog. */
 record Preview(RegistryState state, Actor reader) {
     private static final String REASON = "a preview";
+    /** Ends the sentence about regions that a rollback cannot move. */
+    static final String NO_OTHER = ", for want of another good version.";
     private static final String ANOTHER = " If another version does harm, press \"Roll back\" beside that.";
     private static final Pattern UNQUARANTINED = Pattern
             .compile(
@@ -242,9 +244,8 @@ record Preview(RegistryState state, Actor reader) {
 
     /** Which of the versions that outlast its rollback would now return to this one; empty if none would. */
     String wayBack(ModelName model, List<VersionId> served, VersionId version, List<Region> regions) {
-        if (onlyCanary(model, version)
-                || !(outcome(new Command.RollbackModel(model, Optional.of(version), Optional.empty(), regions,
-                        REASON)) instanceof Outcome.Accepted after)) {
+        if (!(outcome(new Command.RollbackModel(model, Optional.of(version), Optional.empty(), regions,
+                REASON)) instanceof Outcome.Accepted after)) {
             return "";
         }
         String names = served.stream()
@@ -252,7 +253,8 @@ record Preview(RegistryState state, Actor reader) {
                 .filter(each -> outcome(new Command.RollbackModel(model, Optional.of(each), Optional.empty(), regions,
                         REASON)) instanceof Outcome.Accepted accepted
                         && targets(accepted).anyMatch(
-                                target -> target.model().equals(model) && target.stable().equals(Optional.of(version))))
+                                target -> target.model().equals(model) && target.stable().equals(Optional.of(version))
+                                        && !onlyCanary(model, target.region(), version)))
                 .map(VersionId::value).collect(Collectors.joining(" or "));
         return names.isEmpty()
                 ? ""
@@ -260,13 +262,11 @@ record Preview(RegistryState state, Actor reader) {
                         + ". Afterwards it needs another good version that the region has served, and fails without one.";
     }
 
-    /** The users of a holdback would get such a version, but no region would return to it. */
-    private boolean onlyCanary(ModelName model, VersionId version) {
-        List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
-        return targets.stream().flatMap(target -> target.canary().stream())
-                .anyMatch(share -> share.version().equals(version))
-                && targets.stream().noneMatch(
-                        target -> state.get(Table.SERVED, Table.key(model, target.region(), version)).isPresent());
+    /** The users of a holdback would get such a version, but the region would not return to it. */
+    private boolean onlyCanary(ModelName model, Region region, VersionId version) {
+        return state.get(Table.TARGETS, Table.key(model, region)).flatMap(ServingTarget::canary)
+                .filter(share -> share.version().equals(version)).isPresent()
+                && state.get(Table.SERVED, Table.key(model, region, version)).isEmpty();
     }
 
     private boolean staysServed(VersionRef version, List<Region> asked, Outcome.Accepted after) {
@@ -307,7 +307,7 @@ record Preview(RegistryState state, Actor reader) {
                 .collect(Collectors.joining(", "));
         return regions.isEmpty()
                 ? ""
-                : " " + regions + " will keep " + back.version() + ", for want of another good version.";
+                : " " + regions + " will keep " + back.version() + NO_OTHER;
     }
 
     /** What the model's next rollout in these regions waits for, and what it ends when it begins; empty if nothing. */

@@ -133,22 +133,19 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
 
     /** What a person is told who is about to roll the newest version back. */
     public String words() {
-        String newest = "The newest version that this model's users got";
-        return (regions.isEmpty()
-                ? newest + " is taken back from all users at once and quarantined."
-                : limited(newest)) + ofSegments() + effects.getOrDefault(Optional.<VersionId>empty(), "");
+        String effect = effects.getOrDefault(Optional.<VersionId>empty(), "");
+        return takenBack("The newest version that this model's users got", effect) + ofSegments() + effect;
     }
 
     /** What a person is told who is about to roll the version back. */
     public String words(VersionId version) {
-        return (regions.isEmpty()
-                ? version + " is taken back from all users at once and quarantined."
-                : limited(version.value()))
+        String effect = effects.getOrDefault(Optional.of(version), " As of now, no region is to serve it.");
+        return takenBack(version.value(), effect)
                 + ofSegments()
                 + (bases.contains(version)
                         ? " Regions keep its micro-versions; roll those back on the model's page."
                         : "")
-                + effects.getOrDefault(Optional.of(version), " As of now, no region is to serve it.");
+                + effect;
     }
 
     /** Like {@link #words(VersionId)}, and names what regions serve, unless the version is among that. */
@@ -188,9 +185,13 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 .orElse(segments ? " Segments with the same files are rolled back too." : "");
     }
 
-    private String limited(String what) {
-        return what + " is taken back at once, but only in " + names(", ")
-                + ". This quarantines nothing.";
+    private String takenBack(String what, String effect) {
+        if (!regions.isEmpty()) {
+            return what + " is taken back at once, but only in " + names(", ") + ". This quarantines nothing.";
+        }
+        return what + (effect.contains(Preview.NO_OTHER)
+                ? " is quarantined, but cannot be taken back from all users."
+                : " is taken back from all users at once and quarantined.");
     }
 
     private String names(String between) {
