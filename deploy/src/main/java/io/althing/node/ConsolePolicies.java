@@ -11,10 +11,14 @@ import io.althing.registry.GlobalPolicy;
 import io.althing.registry.RegionPolicy;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lets the console read policy files as agents and {@code althing policy validate} do. */
 public final class ConsolePolicies implements PolicyLanguage {
+    private static final Pattern METRIC = Pattern.compile("\\.metrics\\[\\d+]");
+
     @Override
     public Reading read(byte[] file) {
         return switch (PolicyFile.read("", file)) {
@@ -46,7 +50,22 @@ public final class ConsolePolicies implements PolicyLanguage {
 
     private static List<FieldChange> changes(Map<String, String> before, Map<String, String> after) {
         return Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
-                .map(field -> new FieldChange(field, before.getOrDefault(field, ""), after.getOrDefault(field, "")))
+                .map(field -> new FieldChange(named(field, before, after), before.getOrDefault(field, ""),
+                        after.getOrDefault(field, "")))
                 .filter(change -> !change.before().equals(change.after())).toList();
+    }
+
+    /** With a metric's name for its place in the list, unless another metric has taken that place. */
+    private static String named(String field, Map<String, String> before, Map<String, String> after) {
+        Matcher place = METRIC.matcher(field);
+        if (!place.find()) {
+            return field;
+        }
+        String key = field.substring(0, place.end()) + ".name";
+        List<String> names = Stream.of(before, after).flatMap(values -> Stream.ofNullable(values.get(key))).distinct()
+                .toList();
+        return names.size() == 1
+                ? place.replaceFirst(Matcher.quoteReplacement(".metrics[" + names.getFirst() + "]"))
+                : field;
     }
 }

@@ -59,6 +59,12 @@ class ConsolePoliciesTest {
     }
 
     @Test
+    void a_metrics_values_are_named_by_the_metric() {
+        assertThat(language.changes(forModels().policy(), forModels("a").policy())).extracting(FieldChange::field)
+                .contains("forModels[a].spec.analysis.metrics[error_rate].rollbackBeyond.absolute");
+    }
+
+    @Test
     void each_policy_has_its_own_warnings() {
         String doubt = forModels().doubts().getFirst();
         assertThat(forModels("a").doubts()).contains(doubt, "in the policy for a: " + doubt);
