@@ -56,8 +56,8 @@
 @for(var ballot : page.ballots())
 <section id="vote-${ballot.vote().id().value()}"><h2>Rollback vote <span class="state">${Words.of(ballot.vote().result())}</span></h2>
 <p>Opened by ${ballot.vote().openedBy()} at @template.console.time(at = ballot.vote().openedAt()).
-@if(ballot.vote().counts().isPresent()) ${ballot.vote().counts().get().rollback()} for rollback, ${ballot.vote().counts().get().keep()} against, ${ballot.vote().counts().get().abstain()} abstain, ${ballot.vote().counts().get().silent()} silent. Result: ${ballot.vote().counts().get().rule()}.@if(ballot.vote().result() == RollbackVote.Result.ROLLBACK && ballot.vote().counts().get().rollback() < ballot.vote().counts().get().needed()) That decides without further votes.@endif@endif</p>
-<div class="wide"><table><thead><tr><th scope="col">Region</th><th scope="col">Vote</th><th scope="col">By what</th></tr></thead><tbody>
+@if(ballot.vote().counts().isPresent()) ${ballot.vote().counts().get().rollback()} for rollback, ${ballot.vote().counts().get().keep()} against, ${ballot.vote().counts().get().abstain()} abstain, ${ballot.vote().counts().get().silent()} did not vote. Result: ${ballot.vote().counts().get().rule()}.@if(ballot.vote().result() == RollbackVote.Result.ROLLBACK && ballot.vote().counts().get().rollback() < ballot.vote().counts().get().needed()) That decides without further votes.@endif@endif</p>
+<div class="wide"><table class="stacked"><thead><tr><th scope="col">Region</th><th scope="col">Vote</th><th scope="col">By what</th></tr></thead><tbody>
 @for(var vote : ballot.votes())<tr><td class="number">${vote.region().value()}</td><td>${Words.of(vote.choice())}</td><td>${vote.basis()}</td></tr>@endfor
 </tbody></table></div>
 <div class="links">@for(long entry : ballot.entries())<a href="/console/audit/${entry}">entry ${entry}</a> @endfor</div></section>
