@@ -72,7 +72,8 @@ final class FreezeEnd {
         if (!parts.matches()) {
             throw new DateTimeException(said);
         }
-        return LocalDateTime.parse(parts.group(1).replace(' ', 'T')).atZone(ZoneId.of(parts.group(2))).toInstant();
+        return LocalDateTime.parse(parts.group(1).replace(' ', 'T').replaceFirst("T(?=\\d:)", "T0"))
+                .atZone(ZoneId.of(parts.group(2))).toInstant();
     }
 
     private static String withoutWeekday(String said) {
