@@ -25,7 +25,7 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
     url = _address(cluster, agent)
     items = [{"model": model, **item} for item in _items(labels)]
     for item in items:
-        if hasattr(item.get("values"), "to_dict"):
+        if hasattr(_values.bare(item.get("values")), "to_dict"):
             item["values"] = item["values"].to_dict()
     if any(item["model"] != model for item in items):
         raise InvalidInput(f"a label names another model than {model}; drop the column or key 'model'")
@@ -77,6 +77,7 @@ def _finite(value: Any) -> bool:
 
 
 def _items(labels: Any) -> list[dict[str, Any]]:
+    labels = _values.bare(labels)
     index = getattr(labels, "index", None)
     index_name = getattr(index, "name", None)
     by_index = index_name in ("requestId", "unit")

@@ -20,11 +20,17 @@ _LOSSY = ("float32", "float16", "datetime", "timedelta")
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
 
 
+def bare(value: Any) -> Any:
+    """A mapping whose keys are attributes too, as a dict: it would seem to have the methods of tables and arrays."""
+    return dict(value) if isinstance(value, Mapping) and hasattr(type(value), "__getattr__") else value
+
+
 def plain(value: Any) -> Any:
     """Arrays, series and tables as lists, row by row, and their scalars as Python's."""
     # scikit-learn's encoders have a class, such as numpy.float64, as a parameter
     if isinstance(value, type):
         return value
+    value = bare(value)
     if hasattr(value, "tolist"):
         return value.tolist()
     if hasattr(value, "to_numpy"):
@@ -80,7 +86,7 @@ def texts(values: Mapping[str, Any]) -> dict[str, str]:
 
 def _by_name(values: Mapping[str, Any]) -> dict[str, Any]:
     # dict() would take the columns of a Polars table with two rows for pairs
-    if hasattr(values, "to_dicts"):
+    if hasattr(bare(values), "to_dicts"):
         raise InvalidInput("give a dict in place of the table, such as table.row(0, named=True)")
     if isinstance(values, (list, tuple)) and any(isinstance(each, Mapping) for each in values):
         raise InvalidInput("give one dict in place of the list of dicts")
@@ -98,7 +104,7 @@ def metrics(values: Mapping[str, Any]) -> dict[str, str]:
 
 def _element(value: Any) -> Any:
     """The only cell of a pandas Series or table, in its own precision."""
-    shape = value.shape if hasattr(value, "iloc") else None
+    shape = value.shape if hasattr(bare(value), "iloc") else None
     return value.iloc[0] if shape == (1,) else value.iloc[0, 0] if shape == (1, 1) else value
 
 
@@ -130,6 +136,7 @@ def _builtin(value: Any) -> Any:
         return value.value
     if isinstance(value, (date, timedelta)):
         return str(value)
+    value = bare(value)
     if type(value).__name__ == "matrix":
         value = value.getA()
     dtype = str(getattr(value, "dtype", "")) if hasattr(value, "tolist") else ""

@@ -317,6 +317,13 @@ class ClientTest(unittest.TestCase):
 
         self.assertWarnsRegex(UserWarning, "set_index", _labels._items, Series({0: 1}))
 
+    def test_a_dict_whose_keys_are_attributes_is_no_table(self):
+        for lookup in (dict.get, dict.__getitem__):
+            config = type("Config", (dict,), {"__getattr__": lookup})
+            self.assertEqual({"adam": "{'lr': 0.1}"}, _values.texts(config(adam=config(lr=0.1))))
+            self.assertEqual({"auc": "0.9"}, _values.metrics(config(auc=0.9)))
+            self.assertEqual([{"requestId": "r-1", "label": 1}], _labels._items(config({"r-1": 1})))
+
     def test_rows_are_not_taken_for_pairs_of_name_and_value(self):
         for rows in ([{"acc": 0.9, "f1": 0.8}], SimpleNamespace(to_dicts=list)):
             self.assertRaises(althing.InvalidInput, _values.metrics, rows)
