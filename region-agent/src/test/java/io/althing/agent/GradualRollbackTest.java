@@ -16,8 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GradualRollbackTest {
     @Test
@@ -74,6 +78,27 @@ class GradualRollbackTest {
 
             assertThat(world.station(AP).router.history().stream().map(ActualWeights::canaryWeight)).contains(900)
                     .doesNotContain(300);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_partition_ends_the_way_out_at_once(boolean sentBackByOthers, @TempDir Path directory) {
+        try (World world = new World(directory)) {
+            String shares = IntStream.range(0, 20).mapToObj(less -> String.valueOf(19 - less))
+                    .collect(Collectors.joining(", "));
+            world.minor().under("strategy: {canary: {steps: [{setWeight: 50}, {pause: {duration: 60s}}, "
+                    + "{setWeight: 100}]}}\nrollback: {minor: {gradual: [" + shares + "]}}").serving();
+            if (sentBackByOthers) {
+                world.station(AP).accuracy.put(V3, 0.97);
+            }
+            RolloutId id = world.rollout(V3);
+            world.until("on its way out", () -> world.part(id, AP).gradual() && world.weight(AP) == 1_700);
+            world.station(AP).link.now(FakeLink.Trouble.CUT);
+            world.until("back", () -> world.serves(AP, V1));
+
+            assertThat(world.station(AP).router.history().stream().map(ActualWeights::canaryWeight)).contains(1_600)
+                    .doesNotContain(100);
         }
     }
 

@@ -21,10 +21,11 @@ final class GradualRollback {
                 .filter(part -> leaves(now, part)).findFirst().flatMap(part -> share(now, part));
     }
 
-    /** Not once the version does worse than fail by a minor metric. Besides, the registry knows best, since people may have hurried it; the region's own journal counts until the registry has taken that in. */
+    /** Not once the version does worse than fail by a minor metric, nor in a long partition. Besides, the registry knows best, since people may have hurried it; the region's own journal counts until the registry has taken that in. */
     private static boolean leaves(AgentPlan.Situation now, RegionView.Part part) {
         boolean atOnce = Optional.ofNullable(now.local().analyses().get(part.rollout().id()))
-                .filter(state -> !state.minor()).flatMap(SafetyPlan::cause).isPresent();
+                .filter(state -> !state.minor()).flatMap(SafetyPlan::cause).isPresent()
+                || SafetyPlan.aloneTooLong(now, part.policy().partition());
         return !atOnce && (part.part().phase() == RegionRollout.Phase.ROLLED_BACK
                 ? part.part().gradual() && !confirmed(now, part.rollout().model())
                 : now.local().wentBackForLittle(part.rollout().id()));

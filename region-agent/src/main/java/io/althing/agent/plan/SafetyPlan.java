@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** When a region goes back without asking anybody. */
@@ -67,14 +66,20 @@ public final class SafetyPlan {
         };
     }
 
-    /** From the monitoring on, the target decides. When a partition heals, the news of a later phase comes before the contact is fresh. */
+    /** Whether the policy wants a rollback after so long without a quorum. */
+    static boolean aloneTooLong(AgentPlan.Situation now, RegionPolicy.Partition rule) {
+        return rule.onPartition() == RegionPolicy.OnPartition.ROLLBACK
+                && now.now().since(now.local().contact().freshAt()).toMillis() >= rule.afterMillis();
+    }
+
+    /** After a monitoring or a rollback the target decides, since a healing partition brings that news before the contact is fresh. */
     private static Optional<AgentAction> partition(AgentPlan.Situation now, RegionView.Part part,
             ActualWeights actual) {
         RegionPolicy.Partition rule = part.policy().partition();
         Duration silence = now.now().since(now.local().contact().freshAt());
-        boolean due = Set.of(RegionRollout.Phase.WAITING, RegionRollout.Phase.CANARY).contains(part.part().phase())
-                && rule.onPartition() == RegionPolicy.OnPartition.ROLLBACK && actual.canaryWeight() > 0
-                && silence.toMillis() >= rule.afterMillis()
+        boolean unwatched = part.part().open()
+                || (part.part().phase() == RegionRollout.Phase.PROMOTED && part.policy().monitoring().isEmpty());
+        boolean due = unwatched && aloneTooLong(now, rule) && actual.canaryWeight() > 0
                 && now.view().targets().stream().noneMatch(
                         target -> target.model().equals(actual.model()) && TargetPlan.displaced(now, target, actual));
         return due

@@ -38,6 +38,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The plan as a table: a situation, and what follows from it. */
 class AgentPlanTest {
@@ -346,8 +348,10 @@ class AgentPlanTest {
                 new AgentAction.LocalRollback(DIGITS, ROLLOUT, V2, JournalAct.Cause.FAILED_ANALYSIS, "because", 0));
     }
 
-    @Test
-    void a_canary_nobody_watches_is_taken_back_when_the_policys_time_is_over() {
+    @ParameterizedTest
+    @CsvSource({"CANARY", "PROMOTED"})
+    void a_canary_nobody_watches_is_taken_back_when_the_policys_time_is_over(RegionRollout.Phase known) {
+        phase = known;
         linearizable = false;
         heard = Duration.ofMillis(4_999);
         judges(AnalysisState.AnalysisResult.CONTINUE, 0, 0);
