@@ -28,8 +28,11 @@ final class CheckHistory {
     private final SortedMap<Long, AgentStatus.Point> path = new TreeMap<>();
     private final SortedMap<Long, LogWealth> wealth = new TreeMap<>();
 
-    /** @param earlier checks that were reported by somebody who does not remember them */
-    CheckHistory(RolloutAnalysis.Subject subject, List<CheckCounts> checks, long earlier) {
+    /**
+     * @param earlier checks that were reported by somebody who does not remember them
+     * @param peak the most evidence of harm that the checks gave; joined ones can give more if the canary's share changed between them
+     */
+    CheckHistory(RolloutAnalysis.Subject subject, List<CheckCounts> checks, long earlier, LogWealth peak) {
         this.policy = subject.policy();
         this.alpha = subject.alpha();
         this.checks = new ArrayList<>(checks);
@@ -37,6 +40,10 @@ final class CheckHistory {
         this.toFailed = RolloutHistory.FAILED.toDouble()
                 - LogWealth.of(-StrictMath.log(subject.settings().alpha().rollback().doubleValue())).toDouble();
         EvidenceReplay.replay(subject.settings(), List.of(), checks).forEach(this::draw);
+        LogWealth most = LogWealth.of(peak.toDouble() + toFailed);
+        wealth.replaceAll((index, replayed) -> replayed.atLeast(most) ? most : replayed);
+        path.replaceAll((index, point) -> new AgentStatus.Point(point.check(),
+                Math.min(point.logRollback(), alpha.of(peak).toDouble()), point.bound(), point.logPromote()));
     }
 
     void add(CheckCounts counts) {

@@ -80,10 +80,19 @@ final class EvidenceReport {
     }
 
     /** A proof of the margins stays the verdict, although the step may be held up by now. */
-    static String reason(Verdict verdict, AnalysisState.AnalysisResult found) {
-        return verdict instanceof Verdict.Promote && found != AnalysisState.AnalysisResult.PROMOTE
-                ? "every metric that has a promoteWithin was within it earlier"
-                : verdict.reason();
+    static String reason(Verdict verdict, AnalysisState.AnalysisResult found, List<AgentStatus.Metric> metrics) {
+        if (!(verdict instanceof Verdict.Promote)) {
+            return verdict.reason();
+        }
+        if (found != AnalysisState.AnalysisResult.PROMOTE) {
+            return "every metric that has a promoteWithin was within it earlier";
+        }
+        List<String> beyond = metrics.stream().filter(Signals::beyondProof).map(metric -> metric.rule().name())
+                .toList();
+        return verdict.reason() + (beyond.isEmpty()
+                ? ""
+                : "; a proof stays from earlier checks, but the present estimate lies beyond the margin for "
+                        + String.join(", ", beyond));
     }
 
     /**

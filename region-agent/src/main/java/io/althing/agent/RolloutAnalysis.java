@@ -89,7 +89,7 @@ final class RolloutAnalysis {
             LabelTrust labels) {
         this.subject = subject;
         this.analysis = analysis;
-        this.history = new CheckHistory(subject, checks, earlierChecks);
+        this.history = new CheckHistory(subject, checks, earlierChecks, analysis.evidence().peak());
         this.hindrances = new Hindrances(subject, labels);
         this.bandit = new BanditWeight(analysis, interval());
         this.time = new AnalysisTime(analysis, subject.policy());
@@ -313,7 +313,8 @@ final class RolloutAnalysis {
         return new AnalysisState(subject.model(), subject.rollout(), step, weight, time.since(), evidence, found,
                 Stream.of(lacking().stream(), troubles.values().stream(), doubt.stream()).flatMap(each -> each)
                         .filter(why -> !why.isEmpty()).distinct().map(why -> why + "; ").collect(Collectors.joining())
-                        + last.map(check -> EvidenceReport.reason(check.verdict(), found)).orElse("no check yet")
+                        + last.map(it -> EvidenceReport.reason(it.verdict(), found, differences()))
+                                .orElse("no check yet")
                         + hindrances.lostValues(found),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),

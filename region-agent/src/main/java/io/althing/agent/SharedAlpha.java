@@ -34,7 +34,7 @@ record SharedAlpha(int agents) {
                                 metric.canary(), metric.stable())).toList());
     }
 
-    private LogWealth of(LogWealth wealth) {
+    LogWealth of(LogWealth wealth) {
         return LogWealth.of(wealth.toDouble() - StrictMath.log(agents));
     }
 }

@@ -150,6 +150,12 @@ final class Signals {
         return estimatedBeyond(metric, margin > 0 ? margin : tenth);
     }
 
+    /** Whether a gating metric's estimate lies beyond its {@code promoteWithin}. */
+    static boolean beyondProof(AgentStatus.Metric metric) {
+        return metric.rule().mode() != MetricRule.Mode.DRY_RUN && metric.rule().promoteWithin()
+                .filter(margin -> estimatedBeyond(metric, allowed(metric, margin))).isPresent();
+    }
+
     private static boolean estimatedBeyond(AgentStatus.Metric metric, double loss) {
         return metric.effect().filter(effect -> loss(metric.rule(), effect.estimateValue()) > loss).isPresent();
     }

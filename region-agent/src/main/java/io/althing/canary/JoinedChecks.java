@@ -5,7 +5,8 @@ import java.util.OptionalInt;
 
 /**
  * Keeps the counts of a long analysis short. Neighbouring checks of one step and weight are joined, long ago sooner than lately: one that
- * was taken {@code t} ago stands for a fixed share of {@code t}. Evidence recomputed from joined checks is as valid, and coarser.
+ * was taken {@code t} ago stands for a fixed share of {@code t}. Evidence recomputed from joined checks is coarser, and as valid
+ * unless a bandit changed the share between them.
  */
 public final class JoinedChecks {
     private static final int MOST = 500;

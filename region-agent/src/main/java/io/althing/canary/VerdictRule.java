@@ -96,11 +96,11 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 + (waived.metrics().isEmpty() ? "" : "; not judged: " + String.join(", ", waived.metrics()))
                 + settings.metrics().stream()
                         .filter(metric -> metric.gating() && !waived.metrics().contains(metric.name()))
-                        .map(this::beyondMargin).collect(Collectors.joining());
+                        .map(this::allowance).collect(Collectors.joining());
     }
 
-    /** Why a proven quantile's ratio lies beyond its margin: the model is fast, or the proof is of earlier checks. */
-    private String beyondMargin(MetricSettings metric) {
+    /** A fast model's ratio may lie far beyond its margin. */
+    private String allowance(MetricSettings metric) {
         double margin = switch (metric.limits().promoteWithin().orElse(Threshold.ZERO)) {
             case Threshold.Ratio ratio -> ratio.value().doubleValue();
             case Threshold.Relative relative -> 1 + relative.value().doubleValue();
@@ -114,7 +114,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
         double stable = Level.of(quantile, lately(metric.name()).getLast().stable()).orElse(0);
         return quantile.negligible() > 0 && (seen - 1) * stable <= quantile.negligible()
                 ? "; the margin of " + metric.name() + " is at least " + Math.round(quantile.negligible()) + " ms"
-                : "; for " + metric.name() + " that was shown earlier, and its present estimate lies beyond the margin";
+                : "";
     }
 
     private List<MetricCounts> lately(String metric) {

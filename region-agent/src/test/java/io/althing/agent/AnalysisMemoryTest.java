@@ -7,6 +7,7 @@ import io.althing.canary.CheckCounts;
 import io.althing.codec.RecordJson;
 import io.althing.registry.RolloutId;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.telemetry.ArmWindows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,6 +64,25 @@ class AnalysisMemoryTest extends AnalysisSetUp {
         second.check(HARM, at(2_000_000));
         whole.check(HARM, at(2_000_000));
         assertThat(second.state().evidence()).isEqualTo(whole.state().evidence());
+    }
+
+    @Test
+    void a_restart_draws_no_more_evidence_than_there_was_though_joined_checks_had_different_shares() {
+        var bandit = JudgedUsers.subject("{bandit: {metric: accuracy, duration: 12h}}",
+                "{name: accuracy, kind: rate, bad: decrease, labelWindow: 1s}", "30s");
+        var whole = new RolloutAnalysis(bandit, 0);
+        whole.enter(0, 9_500, at(0));
+        for (int check = 1; check <= 1_000; check++) {
+            boolean badSpell = check < 60 && check % 2 == 0;
+            whole.routed(badSpell ? 9_000 : 1_000);
+            whole.check(badSpell
+                    ? new ArmWindows(arm(200, 100), arm(1_800, 900))
+                    : new ArmWindows(arm(1_800, 1_620), arm(200, 180)), at(30_000L * check));
+        }
+
+        assertThat(whole.path()).allMatch(point -> point.logRollback() < point.bound());
+        assertThat(RolloutAnalysis.resume(bandit, whole.memory()).path()).hasSameSizeAs(whole.path())
+                .allMatch(point -> point.logRollback() < point.bound());
     }
 
     @Test

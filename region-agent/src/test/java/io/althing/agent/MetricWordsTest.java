@@ -2,9 +2,11 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.plan.AnalysisState;
 import io.althing.canary.ArmCounts;
 import io.althing.canary.Effect;
 import io.althing.canary.MetricCounts;
+import io.althing.canary.Verdict;
 import io.althing.registry.Boundary;
 import io.althing.registry.MetricRule;
 import java.math.BigDecimal;
@@ -64,6 +66,15 @@ class MetricWordsTest {
 
     private static String figures(List<AgentStatus.Metric> metrics) {
         return MetricWords.figures(Optional.empty(), metrics, Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1.6, true", "0.4, false"})
+    void a_proof_is_called_old_beside_an_estimate_beyond_its_margin(double points, boolean old) {
+        String reason = EvidenceReport.reason(new Verdict.Promote("proven"), AnalysisState.AnalysisResult.PROMOTE,
+                List.of(errors("errors", points, points(50), Optional.of(points(1)))));
+
+        assertThat(reason.endsWith("lies beyond the margin for errors")).isEqualTo(old);
     }
 
     @Test

@@ -96,7 +96,7 @@ class SmallValuesTest {
         }
 
         assertThat(analysis.closeCheck(Instant.EPOCH).verdict()).isInstanceOf(Verdict.Promote.class).asString()
-                .contains("for latency that was shown earlier").doesNotContain("5 ms");
+                .doesNotContain("5 ms");
     }
 
     @Test
