@@ -85,10 +85,15 @@ final class RolloutLimit {
     private static boolean heldByFreeze(DecisionContext context, Rollout rollout) {
         var now = new Clock(context.at().time(), context.agreed());
         return frozen(context, rollout)
-                && !(context.follows(FeatureLevel.QUEUED_BESIDE_FREEZE) && Rollbacks.parts(context.state(), rollout)
-                        .stream().filter(part -> !part.previous().equals(Optional.of(rollout.version())))
-                        .flatMap(part -> StepGates.next(context.state(), rollout.id(), part.region(), now).stream())
-                        .anyMatch(wait -> wait.rule().equals(RULE)));
+                && !(context.follows(FeatureLevel.QUEUED_BESIDE_FREEZE)
+                        && onlyLacksRoom(context.state(), rollout, now));
+    }
+
+    private static boolean onlyLacksRoom(RegistryState state, Rollout rollout, Clock now) {
+        return Rollbacks.parts(state, rollout).stream()
+                .filter(part -> !part.previous().equals(Optional.of(rollout.version())))
+                .flatMap(part -> StepGates.next(state, rollout.id(), part.region(), now).stream())
+                .anyMatch(wait -> wait.rule().equals(RULE));
     }
 
     private static boolean frozen(DecisionContext context, Rollout rollout) {
@@ -122,11 +127,10 @@ final class RolloutLimit {
                 + (ahead.isEmpty() ? "" : ", so " + names(state, ahead, at) + " may take the room first");
     }
 
-    /** Whether it could not begin even if there were room. */
+    /** Whether a pause or a freeze would hold it even if there were room. */
     private static boolean held(RegistryState state, Rollout rollout, Instant at) {
-        return rollout.state() == Rollout.State.PAUSED || Rollbacks.parts(state, rollout).stream()
-                .filter(part -> !part.previous().equals(Optional.of(rollout.version())))
-                .allMatch(part -> Freezes.holding(state, rollout, part, at).isPresent());
+        return rollout.state() == Rollout.State.PAUSED || (frozen(state, rollout, at)
+                && !onlyLacksRoom(state, rollout, StepGates.clock(state, at)));
     }
 
     private static String names(RegistryState state, List<Rollout> rollouts, Instant at) {
