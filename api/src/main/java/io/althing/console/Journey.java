@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A rollout's way through the regions. */
 public record Journey(Rollout rollout, Optional<String> title, List<Part> parts) {
@@ -73,7 +75,8 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                         .orElse("")
                 : part.phase() == RegionRollout.Phase.ROLLED_BACK
                         ? back(state, rollout, part)
-                        : promoted(state, rollout, part);
+                        : Stream.of(promoted(state, rollout, part), unconfirmed(state, rollout, part, now))
+                                .filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
         boolean fixed = part.phase() != RegionRollout.Phase.CANARY
                 || policy.steps().get(part.step()) instanceof RegionPolicy.Step.SetWeight;
         boolean never = part.phase() == RegionRollout.Phase.WAITING && rollout.state().ended();
@@ -86,6 +89,15 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                                 .filter(wait -> wait.rule().equals("promote-evidence")).isPresent())
                                         ? OptionalLong.of(policy.analysis().maxDurationMillis())
                                         : OptionalLong.empty());
+    }
+
+    /** Why a rollout still waits for a promoted region. */
+    private static String unconfirmed(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
+        return rollout.state().ended()
+                ? ""
+                : StepGates.told(state, rollout.id(), part.region(), now)
+                        .filter(wait -> wait.rule().equals("unconfirmed"))
+                        .map(StepGates.Wait::detail).orElse("");
     }
 
     /** The reason of the request has overridden it, perhaps unknowingly: whoever approves must know. */
@@ -159,7 +171,9 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
         String share = CanaryWords.range(state, target).filter(range -> target.confirmed())
                 .orElse(Words.share(actual.weightBasisPoints()));
         return actual.canary().filter(canary -> canary.equals(version) || actual.answersWith(canary))
-                .map(canary -> canary + " has " + share + " of the users now");
+                .map(canary -> target.confirmed()
+                        ? canary + " has " + share + " of the users now"
+                        : canary + " had " + share + " of the users at the region's last report");
     }
 
     private static List<Step> steps(RegionPolicy policy, RegionRollout part, Optional<VersionId> previous,
