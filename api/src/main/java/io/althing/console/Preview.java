@@ -36,6 +36,8 @@ import java.util.stream.Stream;
 /** What a button would do if the reader pressed it now, in words for its dialog. */
 record Preview(RegistryState state, Actor reader) {
     private static final String REASON = "a preview";
+    /** Begins the effect of a rollback that the registry would refuse. */
+    static final String REFUSED = " As of now, this would be refused: ";
     /** Ends the sentence about regions that a rollback cannot move. */
     static final String NO_OTHER = ", for want of another good version.";
     private static final String ANOTHER = " If another version does harm, press \"Roll back\" beside that.";
@@ -98,7 +100,7 @@ record Preview(RegistryState state, Actor reader) {
     String rollback(ModelName model, Optional<VersionId> version, List<Region> regions) {
         return switch (outcome(new Command.RollbackModel(model, version, Optional.empty(), regions, REASON))) {
             case Outcome.Rejected refused ->
-                " As of now, this would be refused: " + (version.isPresent() || !asksForName(refused.rejection())
+                REFUSED + (version.isPresent() || !asksForName(refused.rejection())
                         ? refused.rejection().detail().replaceFirst("To serve nothing: .*? --reason TEXT",
                                 refused.rejection().detail().contains(" --regions ")
                                         ? "$0, or the stop for that region on the model's page"

@@ -186,12 +186,13 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     }
 
     private String takenBack(String what, String effect) {
+        String where = effect.contains(Preview.NO_OTHER) ? " where another good version can serve" : "";
+        String verb = effect.startsWith(Preview.REFUSED) ? " would be taken back" : " is taken back";
         if (!regions.isEmpty()) {
-            return what + " is taken back at once, but only in " + names(", ") + ". This quarantines nothing.";
+            return what + verb + " at once" + where + ", but only in " + names(", ") + ". This quarantines nothing.";
         }
-        return what + (effect.contains(Preview.NO_OTHER)
-                ? " is quarantined, but cannot be taken back from all users."
-                : " is taken back from all users at once and quarantined.");
+        return what + verb + (where.isEmpty() ? " from all users at once" : " only" + where + ",")
+                + " and quarantined.";
     }
 
     private String names(String between) {

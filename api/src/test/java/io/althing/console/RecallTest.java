@@ -24,8 +24,13 @@ class RecallTest {
         town.advance(town.rollout(Town.V1), Town.AP);
         town.confirm(Town.AP);
 
-        assertThat(dialog(town, Town.V1)).startsWith("v1 is quarantined, but cannot be taken back from all users")
+        assertThat(dialog(town, Town.V1)).startsWith("v1 is taken back only where another good version can serve")
                 .contains("ap-south will keep v1");
+    }
+
+    @Test
+    void a_rollback_that_would_be_refused_is_not_announced_as_done() {
+        assertThat(dialog(Town.serving(), Town.V1)).startsWith("v1 would be taken back").contains("would be refused");
     }
 
     @Test
