@@ -259,7 +259,7 @@ class Client:
                 confirm_by = math.inf
                 told = _tell(progress, ["no region answers with a quorum now; still watching"], told)
             if timeout is not None and time.monotonic() - start >= timeout:
-                raise TimedOut(f"the rollout has not ended after {timeout:g} s and goes on; watch it again\n{rollout}")
+                raise _watch.timed_out(rollout, timeout)
             _pause(start)
 
     def rollback(

@@ -5,12 +5,19 @@ from __future__ import annotations
 from typing import Callable
 
 from ._api import Api
-from ._errors import RolloutFailed
+from ._errors import RolloutFailed, TimedOut
 from ._records import Json, Rollout
 
 _FAILED = ("succeeded-partly", "aborted", "rolled-back", "recovered", "escalated")
 _DOUBTS = ("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
 _ALL_USERS = 10_000
+
+
+def timed_out(rollout: Rollout | str, seconds: float) -> Exception:
+    """A rollback that waits for a region's confirmation cannot become a success."""
+    if isinstance(rollout, Rollout) and rollout.state == "rolling-back":
+        return RolloutFailed(f"the version is rolled back, but not every region has finished that after {seconds:g} s\n{rollout}", rollout)
+    return TimedOut(f"the rollout has not ended after {seconds:g} s and goes on; watch it again\n{rollout}")
 
 
 def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Callable[[str], object]) -> bool:
