@@ -87,7 +87,8 @@ final class RegistrySession {
     /** How often the quorum is asked: several times within the shortest time for which a canary may run without one. */
     private Duration pace() {
         return view.stream().flatMap(seen -> seen.rollouts().stream())
-                .filter(part -> part.rollout().state().active()
+                .filter(part -> (part.rollout().state().active()
+                        || (part.part().gradual() && !part.rollout().state().ended()))
                         && part.policy().partition().onPartition() == RegionPolicy.OnPartition.ROLLBACK)
                 .map(part -> Duration.ofMillis(part.policy().partition().afterMillis() / ASKED_WITHIN))
                 .reduce(refresh, (one, other) -> one.compareTo(other) <= 0 ? one : other);
