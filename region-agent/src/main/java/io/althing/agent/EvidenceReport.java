@@ -91,8 +91,8 @@ final class EvidenceReport {
                 .toList();
         return verdict.reason() + (beyond.isEmpty()
                 ? ""
-                : "; a proof stays from earlier checks, but the present estimate lies beyond the margin for "
-                        + String.join(", ", beyond));
+                : "; yet the estimate lies beyond the margin for " + String.join(", ", beyond)
+                        + ", as after a slow start or with harm that began after the proof");
     }
 
     /**

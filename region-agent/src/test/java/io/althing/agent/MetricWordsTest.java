@@ -70,11 +70,11 @@ class MetricWordsTest {
 
     @ParameterizedTest
     @CsvSource({"1.6, true", "0.4, false"})
-    void a_proof_is_called_old_beside_an_estimate_beyond_its_margin(double points, boolean old) {
+    void an_estimate_beyond_its_margin_is_named_beside_the_proof(double points, boolean named) {
         String reason = EvidenceReport.reason(new Verdict.Promote("proven"), AnalysisState.AnalysisResult.PROMOTE,
                 List.of(errors("errors", points, points(50), Optional.of(points(1)))));
 
-        assertThat(reason.endsWith("lies beyond the margin for errors")).isEqualTo(old);
+        assertThat(reason.contains("lies beyond the margin for errors")).isEqualTo(named);
     }
 
     @Test
