@@ -13,6 +13,7 @@ import io.althing.registry.Table;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,14 +87,15 @@ final class RolloutLimit {
         var now = new Clock(context.at().time(), context.agreed());
         return frozen(context, rollout)
                 && !(context.follows(FeatureLevel.QUEUED_BESIDE_FREEZE)
-                        && onlyLacksRoom(context.state(), rollout, now));
+                        && rules(context.state(), rollout, now).anyMatch(RULE::equals));
     }
 
-    private static boolean onlyLacksRoom(RegistryState state, Rollout rollout, Clock now) {
+    /** What the regions that lack the version wait for. */
+    private static Stream<String> rules(RegistryState state, Rollout rollout, Clock now) {
         return Rollbacks.parts(state, rollout).stream()
                 .filter(part -> !part.previous().equals(Optional.of(rollout.version())))
                 .flatMap(part -> StepGates.next(state, rollout.id(), part.region(), now).stream())
-                .anyMatch(wait -> wait.rule().equals(RULE));
+                .map(StepGates.Wait::rule);
     }
 
     private static boolean frozen(DecisionContext context, Rollout rollout) {
@@ -130,7 +132,8 @@ final class RolloutLimit {
     /** Whether a pause or a freeze would hold it even if there were room. */
     private static boolean held(RegistryState state, Rollout rollout, Instant at) {
         return rollout.state() == Rollout.State.PAUSED || (frozen(state, rollout, at)
-                && !onlyLacksRoom(state, rollout, StepGates.clock(state, at)));
+                && rules(state, rollout, StepGates.clock(state, at))
+                        .allMatch(Set.of(StepGates.FROZEN, "wave", "finished-here")::contains));
     }
 
     private static String names(RegistryState state, List<Rollout> rollouts, Instant at) {
