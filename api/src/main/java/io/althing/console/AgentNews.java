@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 
 /** What an agent's page tells and the registry does not know. */
 record AgentNews(JsonNode page) {
+    /** Part of every text of {@link #withoutCanary}, and of no verdict. */
+    static final String SERVES = " serves ";
+
     /** What the agent says is wrong; empty if all is well. */
     static String health(JsonNode agent) {
         List<String> troubles = new ArrayList<>();
@@ -38,7 +41,7 @@ record AgentNews(JsonNode page) {
         return page.path("serving").valueStream()
                 .filter(served -> !page.path("link").path("up").asBoolean()
                         && served.path("model").asText().equals(model) && !served.has("canary"))
-                .map(served -> (page.has("name") ? "the agent " + page.path("name").asText() : "its agent") + " serves "
+                .map(served -> (page.has("name") ? "the agent " + page.path("name").asText() : "its agent") + SERVES
                         + (served.has("stable") ? "only " + served.path("stable").asText() : "nothing") + " now")
                 .findFirst();
     }

@@ -80,7 +80,8 @@ public record Figures(String region, String verdict, String reason, List<String>
         return journey.parts().stream().filter(part -> (region + " ").startsWith(part.region() + " ")).findFirst()
                 .map(part -> {
                     if (over.contains(part.phase())) {
-                        return new Figures(region, part.phase(), "at its last reported check: " + reason, signals,
+                        return new Figures(region, verdict.contains(AgentNews.SERVES) ? verdict : part.phase(),
+                                "at its last reported check: " + reason, signals,
                                 metrics,
                                 chart);
                     }

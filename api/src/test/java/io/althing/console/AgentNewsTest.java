@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.registry.Clock;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
@@ -39,6 +40,16 @@ class AgentNewsTest {
     private Overview overview(List<JsonNode> agents) {
         var layout = new PageLayout("Overview", "", Town.US, Town.OPERATOR, Optional.empty(), true, List.of());
         return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts()).with(agents, List.of());
+    }
+
+    @Test
+    void a_promotion_that_the_agent_has_missed_does_not_hide_its_rollback() throws Exception {
+        town.confirmAll();
+        town.promote(id, Town.US);
+        Journey journey = Journey.of(town.state(), town.rollout(id), new Clock(Town.NOON, town.agreed()));
+
+        assertThat(Figures.of(agent(false, 9), journey).getFirst().verdict()).isEqualTo("its agent serves only v1 now");
+        assertThat(Figures.of(agent(true, 9), journey).getFirst().verdict()).isEqualTo("promoted");
     }
 
     @Test
