@@ -14,9 +14,9 @@ _ALL_USERS = 10_000
 
 
 def timed_out(rollout: Rollout | str, seconds: float) -> Exception:
-    """A rollback that waits for a region's confirmation cannot become a success."""
-    if isinstance(rollout, Rollout) and rollout.state == "rolling-back":
-        return RolloutFailed(f"the version is rolled back, but not every region has finished that after {seconds:g} s\n{rollout}", rollout)
+    """A rollout cannot succeed any more once a region has rolled back."""
+    if isinstance(rollout, Rollout) and any(part.phase == "rolled-back" for part in rollout.regions.values()):
+        return RolloutFailed(f"a region has rolled the version back, and the rollout has not ended after {seconds:g} s\n{rollout}", rollout)
     return TimedOut(f"the rollout has not ended after {seconds:g} s and goes on; watch it again\n{rollout}")
 
 

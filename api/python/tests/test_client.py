@@ -339,9 +339,11 @@ class ClientTest(unittest.TestCase):
         self.assertRaises(althing.RolloutFailed, self.client_of(self.proxy(LosesQuorum)).watch, "R", progress=told.append)
         self.assertIn("  us-east: canary with copies of 5 %", told)
 
-    def test_a_watch_whose_time_ends_during_a_rollback_has_failed(self):
-        for state, error in (("running", althing.TimedOut), ("rolling-back", althing.RolloutFailed)):
-            self.client.rollout = lambda _: althing.Rollout("R", "pay", "v2", state, "", {}, {"parts": []})
+    def test_a_watch_whose_time_ends_after_a_regions_rollback_has_failed(self):
+        for phase, error in (("canary", althing.TimedOut), ("rolled-back", althing.RolloutFailed)):
+            head = {"id": "R", "model": "pay", "version": "v2", "state": "running", "why": ""}
+            part = {"region": "us", "phase": phase, "why": "harm", "weightBasisPoints": 0}
+            self.client.rollout = lambda _: _records.rollout_of({"rollout": head, "parts": [part], "waits": {}})
             self.assertRaises(error, self.client.watch, "R", timeout=0, progress=len)
 
     def test_a_region_that_has_not_confirmed_its_rollback_says_so(self):
