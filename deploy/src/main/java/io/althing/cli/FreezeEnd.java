@@ -120,7 +120,7 @@ final class FreezeEnd {
 
     /** Why the zone that Java has taken from the variable TZ may not be the one that was meant. */
     static Optional<String> doubt(String variable, ZoneId taken) {
-        if (variable.matches("GMT[+-].*[1-9].*")) {
+        if (variable.matches(":?GMT[+-].*[1-9].*")) {
             return Optional.of("Java reads the sign in TZ the other way than your shell");
         }
         // the system knows only these three of Java's abbreviations; BST is Bangladesh
