@@ -21,11 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A rollout's way through the regions. */
 public record Journey(Rollout rollout, Optional<String> title, List<Part> parts) {
+    private static final String UNCONFIRMED = "not confirmed yet";
+
     public Journey {
         parts = List.copyOf(parts);
     }
@@ -75,8 +75,7 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                         .orElse("")
                 : part.phase() == RegionRollout.Phase.ROLLED_BACK
                         ? back(state, rollout, part)
-                        : Stream.of(promoted(state, rollout, part), unconfirmed(state, rollout, part, now))
-                                .filter(words -> !words.isEmpty()).collect(Collectors.joining("; "));
+                        : withWait(promoted(state, rollout, part), unconfirmed(state, rollout, part, now));
         boolean fixed = part.phase() != RegionRollout.Phase.CANARY
                 || policy.steps().get(part.step()) instanceof RegionPolicy.Step.SetWeight;
         boolean never = part.phase() == RegionRollout.Phase.WAITING && rollout.state().ended();
@@ -89,6 +88,13 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                                 .filter(wait -> wait.rule().equals("promote-evidence")).isPresent())
                                         ? OptionalLong.of(policy.analysis().maxDurationMillis())
                                         : OptionalLong.empty());
+    }
+
+    private static String withWait(String serves, String wait) {
+        if (wait.isEmpty()) {
+            return serves;
+        }
+        return serves.isEmpty() || serves.equals(UNCONFIRMED) ? wait : serves + "; " + wait;
     }
 
     /** Why a rollout still waits for a promoted region. */
@@ -157,7 +163,7 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
             if (target.actual().filter(actual -> actual.stable().equals(Optional.of(version))
                     || actual.canary().equals(Optional.of(version))).isEmpty()) {
                 return target.fault().map(fault -> "cannot serve " + fault.version() + ": " + fault.why())
-                        .orElse("not confirmed yet");
+                        .orElse(UNCONFIRMED);
             }
             return state.get(Table.VERSIONS, Table.key(rollout.model(), version))
                     .flatMap(row -> Segments.quarantine(state, row))
