@@ -198,9 +198,21 @@ record Preview(RegistryState state, Actor reader) {
                                 .filter(other -> !other.equals(model)).map(other -> " of " + other).orElse("")
                         + (asked.contains(each.region()) ? "." : " too."))
                 .distinct().collect(Collectors.joining())
-                + left.stream().map(Event.RegionRolledBack::rollout).distinct().filter(this::isPaused)
-                        .map(id -> new Preview(Registry.after(state, accepted, Instant.now()), reader).resumption(id))
-                        .collect(Collectors.joining());
+                + left.stream().map(Event.RegionRolledBack::rollout).distinct().map(id -> {
+                    var after = new Preview(Registry.after(state, accepted, Instant.now()), reader);
+                    return isPaused(id) ? after.resumption(id) : after.goingOn(id);
+                }).collect(Collectors.joining());
+    }
+
+    /** A later wave does not wait for a region that has left. */
+    private String goingOn(RolloutId id) {
+        String regions = state.all(Table.REGION_ROLLOUTS, id + "/").stream().filter(RegionRollout::open)
+                .map(part -> part.region().value()).collect(Collectors.joining(", "));
+        return state.get(Table.ROLLOUTS, id.value())
+                .filter(rollout -> rollout.state() == Rollout.State.RUNNING && !regions.isEmpty())
+                .map(rollout -> " The rollout goes on in " + regions + ", where " + rollout.version()
+                        + " may then get users sooner; to prevent that, pause it first.")
+                .orElse("");
     }
 
     private boolean isPaused(RolloutId id) {
@@ -288,9 +300,13 @@ record Preview(RegistryState state, Actor reader) {
     private String endedRollouts(Outcome.Accepted accepted, String where) {
         return events(accepted, Event.RolloutMoved.class)
                 .filter(move -> move.state().ended() || move.state() == Rollout.State.ROLLING_BACK)
-                .flatMap(move -> state.get(Table.ROLLOUTS, move.rollout().value()).stream())
-                .filter(rollout -> !rollout.state().ended())
-                .map(rollout -> " The rollout of " + rollout.model() + " " + rollout.version() + " ends" + where + ".")
+                .flatMap(move -> state.get(Table.ROLLOUTS, move.rollout().value()).stream()
+                        .filter(rollout -> !rollout.state().ended())
+                        .map(rollout -> " The rollout of " + rollout.model() + " " + rollout.version() + " ends"
+                                + (move.state() == Rollout.State.SUCCEEDED_PARTLY
+                                        ? ", and its other regions keep what they serve"
+                                        : where)
+                                + "."))
                 .distinct()
                 .collect(Collectors.joining());
     }

@@ -62,7 +62,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 target.canary().map(CanaryShare::version).stream())).distinct().toList();
         var preview = new Preview(state, layout.actor());
         String unnamed = served.isEmpty() && !preview.takesBack(model, present)
-                ? " As of now, no region is to serve this model."
+                ? Preview.REFUSED + "no region is to serve this model."
                         + (targets.isEmpty() || !named.isEmpty() ? "" : howToName(state, targets))
                 : preview.rollback(model, Optional.empty(), present);
         Map<Optional<VersionId>, String> effects = new HashMap<>(Map.of(Optional.empty(), unnamed));

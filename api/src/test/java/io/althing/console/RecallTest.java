@@ -34,6 +34,31 @@ class RecallTest {
     }
 
     @Test
+    void a_regions_rollback_names_the_later_wave_that_it_lets_go_on() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.promote(id, Town.AP);
+        town.advance(id, Town.US);
+        var preview = new Preview(town.state(), Town.OPERATOR);
+
+        assertThat(List.of(preview.rollback(Town.DIGITS, Optional.of(Town.V2), List.of(Town.US)),
+                preview.stop(Town.DIGITS, List.of(Town.US))))
+                .allSatisfy(words -> assertThat(words).contains("The rollout goes on in eu-west", "pause it first"));
+        assertThat(dialog(town, Town.V2)).doesNotContain("goes on");
+    }
+
+    @Test
+    void a_stop_in_the_last_open_region_leaves_the_version_to_the_others() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2, Town.AP, Town.US);
+        town.promote(id, Town.AP);
+        town.advance(id, Town.US);
+
+        assertThat(new Preview(town.state(), Town.OPERATOR).stop(Town.DIGITS, List.of(Town.US)))
+                .contains("ends, and its other regions keep what they serve");
+    }
+
+    @Test
     void a_monitored_version_is_no_way_back_of_a_region_because_another_has_promoted_it() {
         Town town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)), global -> global);
         RolloutId id = town.live(Town.V2);
