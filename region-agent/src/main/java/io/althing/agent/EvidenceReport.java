@@ -92,7 +92,7 @@ final class EvidenceReport {
         return verdict.reason() + (beyond.isEmpty()
                 ? ""
                 : "; yet the estimate lies beyond the margin for " + String.join(", ", beyond)
-                        + ", as after a slow start or with harm that began after the proof");
+                        + ", which may be chance, a slow start or later harm");
     }
 
     /**
