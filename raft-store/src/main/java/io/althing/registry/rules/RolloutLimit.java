@@ -133,7 +133,7 @@ final class RolloutLimit {
     private static boolean held(RegistryState state, Rollout rollout, Instant at) {
         return rollout.state() == Rollout.State.PAUSED || (frozen(state, rollout, at)
                 && rules(state, rollout, StepGates.clock(state, at))
-                        .allMatch(Set.of(StepGates.FROZEN, "wave", "finished-here")::contains));
+                        .allMatch(Set.of(StepGates.FROZEN, "wave", "requires", "unjudged", "finished-here")::contains));
     }
 
     private static String names(RegistryState state, List<Rollout> rollouts, Instant at) {
