@@ -6,6 +6,7 @@ import io.althing.agent.link.RegistryLink.Freshness;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.LocalState;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.Rollout;
 import io.althing.registry.rules.RegionView;
 import io.althing.web.Rarely;
 import java.time.Duration;
@@ -87,8 +88,7 @@ final class RegistrySession {
     /** How often the quorum is asked: several times within the shortest time for which a canary may run without one. */
     private Duration pace() {
         return view.stream().flatMap(seen -> seen.rollouts().stream())
-                .filter(part -> (part.rollout().state().active()
-                        || (part.part().gradual() && !part.rollout().state().ended()))
+                .filter(part -> !part.rollout().state().ended() && part.rollout().state() != Rollout.State.ROLLED_BACK
                         && part.policy().partition().onPartition() == RegionPolicy.OnPartition.ROLLBACK)
                 .map(part -> Duration.ofMillis(part.policy().partition().afterMillis() / ASKED_WITHIN))
                 .reduce(refresh, (one, other) -> one.compareTo(other) <= 0 ? one : other);
