@@ -70,8 +70,9 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
      */
     public record Serving(String model, String stable, String canary, int share, String trouble) {
         private Serving with(List<AgentNews> agents) {
-            Stream<String> news = agents.stream().filter(agent -> !canary.isEmpty())
-                    .flatMap(agent -> agent.withoutCanary(model).stream());
+            Stream<String> news = agents.stream().flatMap(agent -> agent.withoutCanary(model).stream())
+                    .filter(words -> !canary.isEmpty()
+                            || !(trouble.isEmpty() || words.endsWith(" " + stable + " now")));
             return new Serving(model, stable, canary, share, Stream.concat(Stream.of(trouble), news)
                     .filter(words -> !words.isEmpty()).collect(Collectors.joining("; ")));
         }
