@@ -121,7 +121,7 @@ record Preview(RegistryState state, Actor reader) {
                         + (moves.isEmpty() ? "no region changes what it serves." : moves)
                         + back.map(event -> kept(event, regions, accepted)).orElse("")
                         + endedMonitorings(model, accepted) + endedRollouts(accepted, "")
-                        + leaving(model, accepted, regions)
+                        + Departures.words(this, model, accepted, regions)
                         + broken(model, accepted)
                         + (version.isEmpty() && moves.isEmpty() && served(model) ? ANOTHER : "");
             }
@@ -183,36 +183,9 @@ record Preview(RegistryState state, Actor reader) {
     String stop(ModelName model, List<Region> regions) {
         return outcome(new Command.StopServing(model, regions, REASON)) instanceof Outcome.Accepted accepted
                 ? (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions"))
-                        + leaving(model, accepted, regions)
+                        + Departures.words(this, model, accepted, regions)
                         + broken(model, accepted)
                 : "";
-    }
-
-    /** The regions that leave a rollout by a request that names regions, also those that it does not name. */
-    private String leaving(ModelName model, Outcome.Accepted accepted, List<Region> asked) {
-        List<Event.RegionRolledBack> left = events(accepted, Event.RegionRolledBack.class)
-                .filter(any -> !asked.isEmpty()).toList();
-        return left.stream().map(
-                each -> " " + each.region() + " leaves the rollout"
-                        + state.get(Table.ROLLOUTS, each.rollout().value()).map(Rollout::model)
-                                .filter(other -> !other.equals(model)).map(other -> " of " + other).orElse("")
-                        + (asked.contains(each.region()) ? "." : " too."))
-                .distinct().collect(Collectors.joining())
-                + left.stream().map(Event.RegionRolledBack::rollout).distinct().map(id -> {
-                    var after = new Preview(Registry.after(state, accepted, Instant.now()), reader);
-                    return isPaused(id) ? after.resumption(id) : after.goingOn(id);
-                }).collect(Collectors.joining());
-    }
-
-    /** A later wave does not wait for a region that has left. */
-    private String goingOn(RolloutId id) {
-        String regions = state.all(Table.REGION_ROLLOUTS, id + "/").stream().filter(RegionRollout::open)
-                .map(part -> part.region().value()).collect(Collectors.joining(", "));
-        return state.get(Table.ROLLOUTS, id.value())
-                .filter(rollout -> rollout.state() == Rollout.State.RUNNING && !regions.isEmpty())
-                .map(rollout -> " The rollout goes on in " + regions + ", where " + rollout.version()
-                        + " may then get users sooner; to prevent that, pause it first.")
-                .orElse("");
     }
 
     private boolean isPaused(RolloutId id) {
@@ -262,13 +235,15 @@ record Preview(RegistryState state, Actor reader) {
                 REASON)) instanceof Outcome.Accepted after)) {
             return "";
         }
-        String names = served.stream()
-                .filter(each -> !each.equals(version) && staysServed(new VersionRef(model, each), regions, after))
+        RegistryState later = Registry.after(state, after, Instant.now());
+        String names = served.stream().filter(each -> !each.equals(version))
                 .filter(each -> outcome(new Command.RollbackModel(model, Optional.of(each), Optional.empty(), regions,
                         REASON)) instanceof Outcome.Accepted accepted
                         && targets(accepted).anyMatch(
                                 target -> target.model().equals(model) && target.stable().equals(Optional.of(version))
-                                        && !onlyCanary(model, target.region(), version)))
+                                        && !onlyCanary(model, target.region(), version)
+                                        && later.get(Table.TARGETS, Table.key(model, target.region()))
+                                                .filter(kept -> kept.names(each)).isPresent()))
                 .map(VersionId::value).collect(Collectors.joining(" or "));
         return names.isEmpty()
                 ? ""
@@ -281,14 +256,6 @@ record Preview(RegistryState state, Actor reader) {
         return state.get(Table.TARGETS, Table.key(model, region)).flatMap(ServingTarget::canary)
                 .filter(share -> share.version().equals(version)).isPresent()
                 && state.get(Table.SERVED, Table.key(model, region, version)).isEmpty();
-    }
-
-    private boolean staysServed(VersionRef version, List<Region> asked, Outcome.Accepted after) {
-        return keeping(version, asked, after).findAny().isPresent()
-                || targets(after).filter(target -> target.model().equals(version.model()))
-                        .flatMap(target -> Stream.concat(target.stable().stream(),
-                                target.canary().map(CanaryShare::version).stream()))
-                        .anyMatch(version.version()::equals);
     }
 
     /** Whether a rollback that names no version would be accepted. */
@@ -304,7 +271,7 @@ record Preview(RegistryState state, Actor reader) {
                         .filter(rollout -> !rollout.state().ended())
                         .map(rollout -> " The rollout of " + rollout.model() + " " + rollout.version() + " ends"
                                 + (move.state() == Rollout.State.SUCCEEDED_PARTLY
-                                        ? ", and its other regions keep what they serve"
+                                        ? " once its regions have confirmed or become absent, and the others keep what they serve"
                                         : where)
                                 + "."))
                 .distinct()
@@ -362,7 +329,7 @@ record Preview(RegistryState state, Actor reader) {
         return outcome(command, Optional.empty());
     }
 
-    private Outcome outcome(Command command, Optional<Long> seen) {
+    Outcome outcome(Command command, Optional<Long> seen) {
         return Registry.dryRun(state, new Proposal("console", reader, new NodeId("console"), seen, command),
                 StepGates.clock(state, Instant.now()).time());
     }
@@ -375,7 +342,7 @@ record Preview(RegistryState state, Actor reader) {
                 .values().stream();
     }
 
-    private static <E extends Event> Stream<E> events(Outcome.Accepted accepted, Class<E> type) {
+    static <E extends Event> Stream<E> events(Outcome.Accepted accepted, Class<E> type) {
         return accepted.events().stream().filter(type::isInstance).map(type::cast);
     }
 

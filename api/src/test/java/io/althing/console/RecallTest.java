@@ -2,6 +2,7 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Actor;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
@@ -43,8 +44,28 @@ class RecallTest {
 
         assertThat(List.of(preview.rollback(Town.DIGITS, Optional.of(Town.V2), List.of(Town.US)),
                 preview.stop(Town.DIGITS, List.of(Town.US))))
-                .allSatisfy(words -> assertThat(words).contains("The rollout goes on in eu-west", "pause it first"));
+                .allSatisfy(words -> assertThat(words).contains(
+                        "The rollout of digits v2 goes on in eu-west",
+                        "pause it first"));
         assertThat(dialog(town, Town.V2)).doesNotContain("goes on");
+
+        var local = new Actor("ben", Town.OPERATOR.kind(), Optional.empty(), Town.OPERATOR.roles(), "token",
+                Optional.empty(), Optional.of(new Actor.Limits(List.of(), List.of(Town.US))));
+        assertThat(new Preview(town.state(), local).stop(Town.DIGITS, List.of(Town.US)))
+                .contains("An operator of all its regions can pause it").doesNotContain("pause it first");
+    }
+
+    @Test
+    void a_rollback_of_the_stable_version_names_what_it_does_to_the_next_ones_rollout() {
+        Town town = Town.serving();
+        town.promote(town.rollout(Town.V2, Town.US), Town.US);
+        RolloutId id = town.rollout(Town.V3);
+        town.promote(id, Town.AP);
+        town.advance(id, Town.US);
+
+        assertThat(dialog(town, Town.V2))
+                .contains("us-east leaves the rollout of digits v3.", "goes on in eu-west")
+                .doesNotContain("A rollback of v3");
     }
 
     @Test
@@ -55,7 +76,7 @@ class RecallTest {
         town.advance(id, Town.US);
 
         assertThat(new Preview(town.state(), Town.OPERATOR).stop(Town.DIGITS, List.of(Town.US)))
-                .contains("ends, and its other regions keep what they serve");
+                .contains("ends once its regions have confirmed", "the others keep what they serve");
     }
 
     @Test
