@@ -31,7 +31,15 @@ record RolloutShares(JsonNode rollout, List<JsonNode> targets) {
 
     /** The share of users who are meant to get the version's answers, in basis points. */
     int live(JsonNode part) {
+        if (isVersion(target(part).path("stable")) && !target(part).has("canary")) {
+            return BasisPoints.FULL;
+        }
         return copied(part) ? 0 : part.path("weightBasisPoints").asInt();
+    }
+
+    /** Whether the region may still serve the version after it has left the rollout: it had this version before, or none. */
+    boolean mayKeep(JsonNode part) {
+        return !part.path("previous").isTextual() || isVersion(part.path("previous"));
     }
 
     String text(JsonNode part) {

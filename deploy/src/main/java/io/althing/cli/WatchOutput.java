@@ -19,6 +19,8 @@ final class WatchOutput {
     private final ClusterOptions cluster;
     private final SortedMap<String, Integer> shares = new TreeMap<>();
     private final Set<String> notBegun = new HashSet<>();
+    /** The event of their rollback does not tell what they serve, so they lose their bar. */
+    private final Set<String> mayKeep = new HashSet<>();
 
     WatchOutput(ClusterOptions cluster) {
         this.cluster = cluster;
@@ -29,6 +31,9 @@ final class WatchOutput {
             shares.put(Views.text(part, "region"), served.live(part));
             if (part.path("step").asInt() < 0) {
                 notBegun.add(Views.text(part, "region"));
+            }
+            if (served.mayKeep(part)) {
+                mayKeep.add(Views.text(part, "region"));
             }
         });
         if (cluster.json()) {
@@ -51,8 +56,11 @@ final class WatchOutput {
         } else {
             words(event).ifPresent(line -> out.println(event.json().path("time").asText() + "  " + line));
             Lanes.share(event).ifPresent(share -> {
-                shares.put(event.data().path("region").asText(), share);
-                if (!event.data().path("gradual").asBoolean()) {
+                String region = Views.text(event.data(), "region");
+                shares.put(region, share);
+                if (event.type().equals("region-rolled-back") && mayKeep.contains(region)) {
+                    shares.remove(region);
+                } else if (!event.data().path("gradual").asBoolean()) {
                     out.println(Lanes.bars(shares, TerminalWriter.columns(out)));
                 }
             });

@@ -2,6 +2,7 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -47,6 +48,19 @@ class RolloutSharesTest {
     @Test
     void a_region_that_keeps_the_version_is_not_shown_without_users() {
         assertThat(shown(BACK + false, "'stable': 'v2'")).contains("0 %, but it is the stable version");
+    }
+
+    @Test
+    void a_region_that_serves_the_version_already_has_a_full_bar() {
+        var json = new JsonMapper();
+        var shares = new RolloutShares(json.createObjectNode().put("version", "v2"),
+                List.of(json.createObjectNode().put("region", "us-east").put("stable", "v2")));
+        var part = json.createObjectNode().put("region", "us-east").put("weightBasisPoints", 0);
+
+        assertThat(shares.live(part)).isEqualTo(10_000);
+        assertThat(shares.mayKeep(part)).as("a first version").isTrue();
+        assertThat(shares.mayKeep(part.put("previous", "v2"))).isTrue();
+        assertThat(shares.mayKeep(part.put("previous", "v1"))).isFalse();
     }
 
     @Test
