@@ -120,11 +120,12 @@ final class FreezeEnd {
 
     /** Why the zone that Java has taken from the variable TZ may not be the one that was meant. */
     static Optional<String> doubt(String variable, ZoneId taken) {
-        if (variable.matches(":?GMT[+-].*[1-9].*")) {
+        String name = variable.replaceFirst("^:", "");
+        if (name.matches("GMT[+-].*[1-9].*")) {
             return Optional.of("Java reads the sign in TZ the other way than your shell");
         }
         // the system knows only these three of Java's abbreviations; BST is Bangladesh
-        if (ZoneId.SHORT_IDS.containsKey(variable) && !List.of("EST", "MST", "HST").contains(variable)) {
+        if (ZoneId.SHORT_IDS.containsKey(name) && !List.of("EST", "MST", "HST").contains(name)) {
             return Optional.of("Java reads TZ=" + variable + " as " + taken);
         }
         // for what it cannot read, Java takes GMT with today's offset

@@ -53,7 +53,8 @@ class FreezeEndTest {
 
     @ParameterizedTest
     @CsvSource({"Berlin, GMT, no known zone", "Europe/Berln, GMT, no known zone", "CET-1CEST, GMT+01:00, summer time",
-            ":/etc/localtime, GMT+01:00, summer time", "GMT+2, GMT+02:00, sign", "GMT-0:30, GMT-00:30, sign",
+            ":/etc/localtime, GMT+01:00, summer time", "GMT+2, GMT+02:00, sign", ":GMT+2, GMT+02:00, sign",
+            ":BST, Asia/Dhaka, Asia/Dhaka", "GMT-0:30, GMT-00:30, sign",
             "BST, Asia/Dhaka, Asia/Dhaka"})
     void a_zone_that_java_misreads_gets_a_warning(String variable, ZoneId taken, String warning) {
         assertThat(FreezeEnd.doubt(variable, taken).orElseThrow()).contains(warning);
