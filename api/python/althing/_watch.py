@@ -14,9 +14,13 @@ _ALL_USERS = 10_000
 
 
 def timed_out(rollout: Rollout | str, seconds: float) -> Exception:
-    """A rollout cannot succeed any more once a region has rolled back."""
+    """A rollout cannot wholly succeed any more once a region has left it."""
     if isinstance(rollout, Rollout) and any(part.phase == "rolled-back" for part in rollout.regions.values()):
-        return RolloutFailed(f"a region has rolled the version back, and the rollout has not ended after {seconds:g} s\n{rollout}", rollout)
+        return RolloutFailed(
+            f"a region has rolled back or left the rollout, which has not ended after {seconds:g} s and may go on in the others;"
+            f" to end it: althing rollout abort {rollout.id} --reason TEXT\n{rollout}",
+            rollout,
+        )
     return TimedOut(f"the rollout has not ended after {seconds:g} s and goes on; watch it again\n{rollout}")
 
 
