@@ -322,8 +322,7 @@ final class RolloutAnalysis {
                 MetricWords.figures(
                         Stream.concat(MetricWords.past(weight, metrics()).stream(), hindrances.lostFigures().stream())
                                 .reduce((one, other) -> one + "; " + other),
-                        differences(),
-                        mirrored),
+                        differences(), mirrored),
                 step < 0 || explored().isPresent() ? bandit.chosen() : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
