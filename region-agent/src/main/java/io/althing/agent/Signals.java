@@ -31,6 +31,7 @@ final class Signals {
     private static final double UNUSUAL = 2;
     /** Where most checks have no error, one that has any looks unusual; so a check must also be beyond chance. */
     private static final double DEVIATIONS = 3.5;
+    private static final double USUAL_CHECKS = 120;
 
     private Signals() {}
 
@@ -62,7 +63,13 @@ final class Signals {
     }
 
     private static boolean unusual(CheckForest.Rank rank) {
-        return rank.checks() >= ENOUGH_CHECKS && rank.score() >= UNUSUAL && rank.deviations() >= DEVIATIONS;
+        return rank.checks() >= ENOUGH_CHECKS && rank.score() >= UNUSUAL
+                && rank.deviations() >= beyondChance(rank.checks());
+    }
+
+    /** In a long wait, a check's chance of a false alarm falls with the square of their number, so that the chances have a small sum. */
+    private static double beyondChance(int checks) {
+        return StrictMath.sqrt(DEVIATIONS * DEVIATIONS + 4 * StrictMath.log(Math.max(1, checks / USUAL_CHECKS)));
     }
 
     /**

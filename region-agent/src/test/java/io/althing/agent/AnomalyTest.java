@@ -75,17 +75,26 @@ class AnomalyTest {
                 revenue(1_500, 0.4)))).isEqualTo(60);
     }
 
+    @ParameterizedTest
+    @CsvSource({"100, 4, true", "5760, 4, false", "5760, 6, true"})
+    void what_chance_brings_once_in_a_weekend_does_not_raise_it_then(int checks, double deviations, boolean raised) {
+        assertThat(raises(new CheckForest.Rank(3, 0, checks, deviations))).isEqualTo(raised);
+    }
+
     /** The first check that raises the signal; {@link #CHECKS} if none does. */
     private int first(IntFunction<MetricCounts> counts) {
         var forest = new CheckForest(1);
         for (int check = 0; check < CHECKS; check++) {
-            CheckForest.Rank rank = forest.check(new CheckCounts(check + 1, 0, 0, List.of(counts.apply(check))));
-            if (Signals.of(analysis.differences(), new AgentStatus.Outlook(Optional.empty(), rank, Optional.empty()))
-                    .containsKey(Finding.ANOMALY)) {
+            if (raises(forest.check(new CheckCounts(check + 1, 0, 0, List.of(counts.apply(check)))))) {
                 return check;
             }
         }
         return CHECKS;
+    }
+
+    private boolean raises(CheckForest.Rank rank) {
+        return Signals.of(analysis.differences(), new AgentStatus.Outlook(Optional.empty(), rank, Optional.empty()))
+                .containsKey(Finding.ANOMALY);
     }
 
     private ArmCounts errors(int users, double failing) {
