@@ -17,11 +17,11 @@ def timed_out(rollout: Rollout | str, seconds: float) -> Exception:
     """A rollout cannot wholly succeed any more once a region has left it."""
     if isinstance(rollout, Rollout) and any(part.phase == "rolled-back" for part in rollout.regions.values()):
         return RolloutFailed(
-            f"a region has rolled back or left the rollout, which has not ended after {seconds:g} s and may go on in the others;"
-            f" to end it: althing rollout abort {rollout.id} --reason TEXT\n{rollout}",
+            f"a region has rolled back or left the rollout, which has not ended after {seconds:g} s;"
+            f" `althing rollout show {rollout.id}` shows whether others go on\n{rollout}",
             rollout,
         )
-    return TimedOut(f"the rollout has not ended after {seconds:g} s and goes on; watch it again\n{rollout}")
+    return TimedOut(f"the rollout has no confirmed result after {seconds:g} s and goes on; watch it again\n{rollout}")
 
 
 def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Callable[[str], object]) -> bool:
