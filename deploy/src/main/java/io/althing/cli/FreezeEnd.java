@@ -102,7 +102,9 @@ final class FreezeEnd {
     /** A weekday or a time alone means the next one that lies ahead. */
     private static ZonedDateTime at(Optional<String> day, LocalTime time, ZonedDateTime now) {
         LocalDate today = now.toLocalDate();
-        LocalDate soonest = time.isAfter(now.toLocalTime()) ? today : today.plusDays(1);
+        LocalDate soonest = ZonedDateTime.of(today, time, now.getZone()).withLaterOffsetAtOverlap().isAfter(now)
+                ? today
+                : today.plusDays(1);
         LocalDate date = day.map(name -> switch (name) {
             case "today" -> today;
             case "tomorrow" -> today.plusDays(1);

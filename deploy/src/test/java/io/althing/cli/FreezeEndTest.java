@@ -71,5 +71,7 @@ class FreezeEndTest {
     void in_the_hour_that_autumn_repeats_a_time_means_the_one_ahead() {
         assertThat(FreezeEnd.read("2:45", ZonedDateTime.parse("2026-10-25T02:30+01:00[Europe/Berlin]")))
                 .isEqualTo("2026-10-25T01:45:00Z");
+        assertThat(FreezeEnd.read("sunday 2:30", ZonedDateTime.parse("2026-10-25T02:45+02:00[Europe/Berlin]")))
+                .isEqualTo("2026-10-25T01:30:00Z");
     }
 }
