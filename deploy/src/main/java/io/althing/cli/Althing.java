@@ -44,9 +44,10 @@ import picocli.CommandLine.UnmatchedArgumentException;
         "6:with --detailed-exit-codes: it exists already", "7:with --detailed-exit-codes: it was not found",
         "8:with --detailed-exit-codes: not now; the same command may succeed later"})
 public final class Althing {
-    /** S_IFMT, S_IFIFO and S_IFCHR of stat(2). */
+    /** S_IFMT, S_IFIFO, S_IFSOCK and S_IFCHR of stat(2). */
     private static final int FILE_TYPE = 0xf000;
     private static final int PIPE = 0x1000;
+    private static final int SOCKET = 0xc000;
     private static final int DEVICE = 0x2000;
     private static final String DETAILED = "--detailed-exit-codes";
 
@@ -187,9 +188,9 @@ public final class Althing {
         }
     }
 
-    /** The reader of a pipe may leave once it has read enough, as {@code head} does. */
+    /** The reader of a pipe may leave once it has read enough, as {@code head} does. Some programs make their pipes of sockets. */
     private static boolean piped() {
-        return outputIs(PIPE);
+        return outputIs(PIPE) || outputIs(SOCKET);
     }
 
     private static boolean outputIs(int type) {
