@@ -198,7 +198,10 @@ public final class FeatureLevel {
     /** From this level on, a rollback that is refused after another one does not advise a version that no user gets. */
     public static final int SERVED_ADVICE = 39;
 
-    private static final int OF_BUILD = Math.max(SERVED_ADVICE, CommandRules.newest(Command.class));
+    /** From this level on, a report on users' recovery does not make a confirmed rollback unconfirmed again. */
+    public static final int CONFIRMED_ROLLBACKS = 40;
+
+    private static final int OF_BUILD = Math.max(CONFIRMED_ROLLBACKS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -9,9 +9,12 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.rules.Regions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What going back in some regions means for the others, and for rollouts that wait. */
 class RegionalRollbackStoryTest {
@@ -108,6 +111,26 @@ class RegionalRollbackStoryTest {
 
         town.does(OPERATOR, town.rollback(Optional.of(V3)));
         assertThat(town.target(AP).words()).isEqualTo("v1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, false"})
+    void after_a_later_stop_a_canary_may_still_be_served_only_if_its_rollback_was_not_confirmed(boolean confirmed,
+            boolean recovered) {
+        town = Town.serving();
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
+        if (confirmed) {
+            town.confirmAll();
+        }
+        if (recovered) {
+            town.does(Town.agent(AP), new Command.ReportRecovery(id, AP, true, "as before", Town.signed(AP)));
+        }
+        town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(AP), "a law"));
+
+        assertThat(Regions.lingering(town.state(), town.target(AP)))
+                .isEqualTo(confirmed ? List.of(Town.V1) : List.of(Town.V1, V2));
     }
 
     @Test

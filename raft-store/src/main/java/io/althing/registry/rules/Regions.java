@@ -110,12 +110,19 @@ public final class Regions {
                 .filter(r -> !target.names(r.version()))
                 .filter(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region()))
                         .filter(p -> p.step() >= 0 && reported < p.revision()
-                                && !p.findings().contains(Finding.INVALID))
+                                && !p.findings().contains(Finding.INVALID) && !revisedByRecovery(state, p))
                         .isPresent())
                 .map(Rollout::version);
         return Stream.of(target.lingering(), unconfirmed.stream().toList(),
                 Leftovers.of(state, target.model(), target.region()).unconfirmed()).flatMap(List::stream).distinct()
                 .toList();
+    }
+
+    /** Then the part's revision is later than its rollback, and only {@link Leftovers} knows whether that was confirmed. */
+    private static boolean revisedByRecovery(RegistryState state, RegionRollout part) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.CONFIRMED_ROLLBACKS
+                && part.recovery() != RegionRollout.Recovery.NONE
+                && part.recovery() != RegionRollout.Recovery.WATCHING;
     }
 
     /** Whether a rollout took its version from a region that served the model before, and had no way back for it. */
