@@ -36,7 +36,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
         AnalysisResult early, Duration lasted, Duration stepLasted, Duration watchedEarlier, Duration unseen,
         Visitors visitors, boolean bypassed, Health health, Waiting waiting) {
-    private static final Pattern TIME_IS_UP = Pattern.compile("undecided after [0-9]+ [a-z]+; ");
+    private static final Pattern TIME_IS_UP = Pattern.compile("undecided after [0-9]+ [^;]+; ");
     /** Characters; an audit entry repeats a region's reason several times. */
     private static final int LONGEST_BASIS = 1_000;
 
