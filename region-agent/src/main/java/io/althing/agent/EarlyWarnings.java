@@ -120,10 +120,11 @@ final class EarlyWarnings {
     private void show(Trace trace) {
         CheckForest.Rank rank = shown.anomaly();
         for (CheckCounts check : trace.checks()) {
-            if (check.index() > known) {
+            // a joined check has so many users that the forest would take large differences for usual
+            if (check.index() == known + 1) {
                 rank = forest.check(check);
-                known = check.index();
             }
+            known = Math.max(known, check.index());
         }
         EarlyWarning.Warning warning = history.assess(trace);
         EarlyWarning.Level before = shown.warning().map(EarlyWarning.Warning::level).orElse(EarlyWarning.Level.NORMAL);

@@ -64,11 +64,11 @@ final class Signals {
 
     private static boolean unusual(CheckForest.Rank rank) {
         return rank.checks() >= ENOUGH_CHECKS && rank.score() >= UNUSUAL
-                && rank.deviations() >= beyondChance(rank.checks());
+                && rank.deviations() >= beyondChance(rank.index());
     }
 
     /** In a long wait, a check's chance of a false alarm falls with the square of their number, so that the chances have a small sum. */
-    private static double beyondChance(int checks) {
+    private static double beyondChance(long checks) {
         return StrictMath.sqrt(DEVIATIONS * DEVIATIONS + 4 * StrictMath.log(Math.max(1, checks / USUAL_CHECKS)));
     }
 

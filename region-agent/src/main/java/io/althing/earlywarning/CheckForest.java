@@ -35,10 +35,11 @@ public final class CheckForest {
      * @param share of the scored checks that were at least as unusual, itself included
      * @param checks how many were scored
      * @param deviations the farthest that a metric was from its usual difference in the checks that the score is of, in standard deviations
+     * @param index the check's own number, which also counts the checks that the forest has not seen
      */
-    public record Rank(double score, double share, int checks, double deviations) {
+    public record Rank(double score, double share, int checks, double deviations, long index) {
         /** Before there are enough checks. */
-        public static final Rank NONE = new Rank(0, 1, 0, 0);
+        public static final Rank NONE = new Rank(0, 1, 0, 0, 0);
     }
 
     /**
@@ -65,16 +66,16 @@ public final class CheckForest {
                     .outputAfter(FEWEST).parallelExecutionEnabled(false).build());
         }
         RandomCutForest trees = forest.get(0);
-        Rank rank = trees.isOutputReady() ? rank(trees.getAnomalyScore(point), point) : Rank.NONE;
+        Rank rank = trees.isOutputReady() ? rank(trees.getAnomalyScore(point), point, check.index()) : Rank.NONE;
         trees.update(point);
         return rank;
     }
 
-    private Rank rank(double score, float[] point) {
+    private Rank rank(double score, float[] point, long index) {
         scores.add(score);
         long higher = scores.stream().filter(s -> s >= score).count();
         return new Rank(score, higher / (double) scores.size(), scores.size(),
-                IntStream.range(0, point.length).mapToDouble(i -> Math.abs(point[i])).max().orElse(0));
+                IntStream.range(0, point.length).mapToDouble(i -> Math.abs(point[i])).max().orElse(0), index);
     }
 
     private float[] differences(List<MetricCounts> metrics) {

@@ -78,7 +78,7 @@ class AnomalyTest {
     @ParameterizedTest
     @CsvSource({"100, 4, true", "5760, 4, false", "5760, 6, true"})
     void what_chance_brings_once_in_a_weekend_does_not_raise_it_then(int checks, double deviations, boolean raised) {
-        assertThat(raises(new CheckForest.Rank(3, 0, checks, deviations))).isEqualTo(raised);
+        assertThat(raises(new CheckForest.Rank(3, 0, 50, deviations, checks))).isEqualTo(raised);
     }
 
     /** The first check that raises the signal; {@link #CHECKS} if none does. */

@@ -9,6 +9,7 @@ import io.althing.canary.MetricCounts;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.RequestWatch;
 import io.althing.earlywarning.Trace;
+import io.althing.registry.Finding;
 import io.althing.registry.RolloutId;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.Policies;
@@ -61,6 +62,22 @@ class EarlyWarningsTest {
         assertThat(beside).hasSize(1);
         beside.remove().run();
         assertThat(warnings.shown().requests()).hasValueSatisfying(seen -> assertThat(seen.units()).isEqualTo(2));
+    }
+
+    @Test
+    void after_a_restart_the_joined_checks_of_a_long_wait_do_not_hide_a_jump() {
+        for (int i = 1; i <= 110; i++) {
+            int joined = i <= 60 ? 100 : 1;
+            long bad = i == 110 ? 90 : joined * (16 + i * 4L % 9);
+            checks.add(new CheckCounts((checks.isEmpty() ? 0 : checks.getLast().index()) + joined, 0, 5_000,
+                    List.of(new MetricCounts("error_rate", ArmCounts.rate(200L * joined, bad),
+                            ArmCounts.rate(200L * joined, 20L * joined)))));
+        }
+        warnings.check(new Trace(checks, Collections.nCopies(checks.size(), LogWealth.ONE)), List.of(), Optional::empty,
+                Instant.EPOCH);
+        beside.remove().run();
+
+        assertThat(Signals.of(List.of(), warnings.shown())).containsKey(Finding.ANOMALY);
     }
 
     @Test
