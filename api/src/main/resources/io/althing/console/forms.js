@@ -486,8 +486,14 @@ function newFreeze() {
   const {until} = form.elements;
   const inZone = at => new Date(at - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
   const morning = days => (at => new Date(at.getFullYear(), at.getMonth(), at.getDate() + days, 9))(new Date());
+  // in the hour that autumn repeats, a time that has passed comes again
+  const chosen = () => {
+    const first = new Date(until.value);
+    const second = new Date(first.getTime() + 3_600_000);
+    return first <= new Date() && inZone(second) === until.value ? second : first;
+  };
   const describe = () => {
-    const end = new Date(until.value);
+    const end = chosen();
     const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
     form.querySelector('#until-note').textContent = `In your zone, ${zone}` + (isNaN(end) ? '.'
       : `: a ${end.toLocaleDateString('en', {weekday: 'long'})}${end.getTimezoneOffset() ? `. In UTC that is ${end.toLocaleDateString('en', {weekday: 'long', timeZone: 'UTC'})}, ${end.toISOString().slice(0, 16).replace('T', ' ')}` : ''}.`);
@@ -505,9 +511,9 @@ function newFreeze() {
     // the node takes an empty list for all
     if (!regions.length) throw new Error('Choose at least one region');
     if (field('models') && !models.length) throw new Error('Name the models, or leave the field empty');
-    if (new Date(until.value) <= new Date()) throw new Error('This time has passed; choose a later one');
+    if (chosen() <= new Date()) throw new Error('This time has passed; choose a later one');
     const all = form.dataset.everywhere === 'true' && regions.length === boxes.length;
-    const body = {until: new Date(until.value).toISOString(), reason: field('reason'), regions: all ? [] : regions, models};
+    const body = {until: chosen().toISOString(), reason: field('reason'), regions: all ? [] : regions, models};
     const repeated = unsettled.open;
     const {id} = await change('POST', '/v1/freezes', body);
     if (repeated && (await ask('GET', '/v1/freezes')).said?.items?.every(freeze => freeze.id !== id)) {
