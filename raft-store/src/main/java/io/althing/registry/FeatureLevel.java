@@ -198,7 +198,7 @@ public final class FeatureLevel {
     /** From this level on, a rollback that is refused after another one does not advise a version that no user gets. */
     public static final int SERVED_ADVICE = 39;
 
-    /** From this level on, a report on users' recovery does not make a confirmed rollback unconfirmed again. */
+    /** From this level on, a report on users' recovery does not make a confirmed rollback unconfirmed again, and a frozen region's wait counts its freezes. */
     public static final int CONFIRMED_ROLLBACKS = 40;
 
     private static final int OF_BUILD = Math.max(CONFIRMED_ROLLBACKS, CommandRules.newest(Command.class));

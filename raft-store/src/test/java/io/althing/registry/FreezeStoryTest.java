@@ -47,6 +47,14 @@ class FreezeStoryTest {
     }
 
     @Test
+    void a_wait_says_that_lifting_one_freeze_will_not_end_it() {
+        RolloutId id = town.rollout(V2, AP);
+        frozen(List.of());
+        frozen(List.of(), "digits");
+        assertThat(refusedStep(id, AP, 0)).contains("the longest of 2 freezes that hold it");
+    }
+
+    @Test
     void a_running_rollout_takes_no_step_until_the_freeze_ends() {
         RolloutId id = town.rollout(V2, AP);
         town.advance(id, AP);

@@ -165,8 +165,11 @@ final class Freezes {
     }
 
     private static Optional<Freeze> longest(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
-        return Freeze.active(state, at).stream().filter(freeze -> freeze.holds(state, rollout.model(), part.region()))
-                .max(Comparator.comparing(Freeze::until));
+        return all(state, rollout, part, at).max(Comparator.comparing(Freeze::until));
+    }
+
+    private static Stream<Freeze> all(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
+        return Freeze.active(state, at).stream().filter(freeze -> freeze.holds(state, rollout.model(), part.region()));
     }
 
     /** The models for which a freeze that holds the rollout must be lifted. */
@@ -179,7 +182,7 @@ final class Freezes {
 
     static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
         return holding(state, rollout, part, at)
-                .map(freeze -> new StepGates.Wait(StepGates.FROZEN, words(state, rollout, part, freeze)));
+                .map(freeze -> new StepGates.Wait(StepGates.FROZEN, words(state, rollout, part, freeze, at)));
     }
 
     /** Another wait, with the freeze that follows it or that lets it last. For people only. */
@@ -189,7 +192,7 @@ final class Freezes {
         RegionRollout part = place.part();
         if (wait.rule().equals("unconfirmed") && part.full()) {
             return longest(state, rollout, part, at).flatMap(freeze -> Silence.warning(state, part.region())
-                    .map(silent -> new StepGates.Wait(wait.rule(), words(state, rollout, part, freeze) + ". "
+                    .map(silent -> new StepGates.Wait(wait.rule(), words(state, rollout, part, freeze, at) + ". "
                             + (part.compares() ? "" : silent + ". ") + wait.detail())));
         }
         if (rollout.state() == Rollout.State.PAUSED || rollout.state() == Rollout.State.AWAITING_APPROVAL) {
@@ -200,11 +203,15 @@ final class Freezes {
                 .map(frozen -> new StepGates.Wait(frozen.rule(), frozen.detail() + ". " + wait.detail()));
     }
 
-    private static String words(RegistryState state, Rollout rollout, RegionRollout part, Freeze freeze) {
+    private static String words(RegistryState state, Rollout rollout, RegionRollout part, Freeze freeze, Instant at) {
+        long others = FeatureLevel.agreed(state) < FeatureLevel.CONFIRMED_ROLLBACKS
+                ? 0
+                : all(state, rollout, part, at).count() - 1;
         return part.region()
                 + " is frozen until " + freeze.until() + " by " + freeze.by() + " ("
                 + DecisionContext.brief(freeze.reason(), LONGEST_REASON)
-                + "); to lift that for this model: althing unfreeze "
+                + (others == 0 ? ")" : "), the longest of " + (others + 1) + " freezes that hold it")
+                + "; to lift that for this model: althing unfreeze "
                 + freeze.id() + " --models " + String.join(",", covered(state, freeze, rollout, part));
     }
 
