@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import io
 import math
 import os
 import re
@@ -77,7 +78,7 @@ class Client:
         self,
         model: str,
         version: str,
-        file: str | os.PathLike[str] | bytes,
+        file: str | os.PathLike[str] | bytes | io.BytesIO,
         *,
         examples: Mapping[str, Any] | None = None,
         metrics: Mapping[str, Any] | None = None,

@@ -95,6 +95,8 @@ def _read(content: Path | bytes, schema: Json | None) -> tuple[list[str], Json]:
 
 
 def _content(source: object) -> Path | bytes:
+    if isinstance(source, io.BytesIO):
+        return source.getvalue()
     if isinstance(source, (bytes, bytearray, memoryview)):
         return bytes(source)
     if not isinstance(source, (str, os.PathLike)):

@@ -23,6 +23,9 @@ class Version:
     schema: Json
     raw: Json = field(repr=False)
 
+    def __hash__(self) -> int:
+        return hash((self.model, self.version))
+
 
 def version_of(raw: Json) -> Version:
     return Version(

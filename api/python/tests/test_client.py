@@ -511,6 +511,15 @@ class ClientTest(unittest.TestCase):
             version = self.client.register(self.model, "v1", CLASSIFIER, wait=False)
         self.assertEqual([[-1], [-1, 3]], [output["shape"] for output in version.schema["outputs"]])
 
+    def test_a_buffer_is_registered_whole_and_its_version_fits_a_set(self):
+        self.client.create_model(self.model)
+        buffer = io.BytesIO()
+        buffer.write(Path(CLASSIFIER).read_bytes())
+        with self.assertWarnsRegex(UserWarning, "without examples"):
+            version = self.client.register(self.model, "v1", buffer, wait=False)
+        self.assertIn(version, {version})
+        self.assertEqual(2, len(version.schema["outputs"]))
+
     def test_a_parameter_may_be_a_class_of_arrays_or_have_a_dtype(self):
         self.client.create_model(self.model)
         parameters = {"dtype": array.array, "encoder": SimpleNamespace(dtype="float32")}
