@@ -170,6 +170,8 @@ def _by_name(side: str, given: Any, schema: Json) -> dict[str, Any]:
     if not all(isinstance(each, Mapping) and "name" in each for each in schema.get(side, [])):
         raise InvalidInput(f"each of the schema's {side} needs a name, a datatype and a shape")
     names = [each["name"] for each in schema.get(side, [])]
+    if not names:
+        raise InvalidInput(f"the schema has no {side}; a schema= replaces the file's whole schema, so it needs inputs and outputs")
     columns = list(given.columns) if hasattr(_values.bare(given), "columns") else []
     # the table of an only tensor X may have the columns X, Y and Z
     several = len(names) > 1 and (side == "inputs" or any(column in names for column in columns))

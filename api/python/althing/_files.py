@@ -99,6 +99,8 @@ def _content(source: object) -> Path | bytes:
         return source.getvalue()
     if isinstance(source, (bytes, bytearray, memoryview)):
         return bytes(source)
+    if isinstance(source, io.IOBase) and not isinstance(source, os.PathLike):
+        raise InvalidInput("an open file is neither a path nor bytes; give its path, or its read()")
     if not isinstance(source, (str, os.PathLike)):
         raise InvalidInput(
             f"a {type(source).__name__} is neither a path nor bytes; export the model to ONNX, and give its file or"

@@ -11,7 +11,7 @@ Json = dict[str, Any]
 
 @dataclass(frozen=True)
 class Version:
-    """A registered version. It is `ready` to be rolled out once a majority of the regions has its files."""
+    """A registered version at one moment. It is `ready` to be rolled out once a majority of the regions has its files."""
 
     model: str
     version: str
@@ -22,9 +22,6 @@ class Version:
     lineage: Json
     schema: Json
     raw: Json = field(repr=False)
-
-    def __hash__(self) -> int:
-        return hash((self.model, self.version))
 
 
 def version_of(raw: Json) -> Version:

@@ -511,14 +511,20 @@ class ClientTest(unittest.TestCase):
             version = self.client.register(self.model, "v1", CLASSIFIER, wait=False)
         self.assertEqual([[-1], [-1, 3]], [output["shape"] for output in version.schema["outputs"]])
 
-    def test_a_buffer_is_registered_whole_and_its_version_fits_a_set(self):
+    def test_a_buffer_is_registered_whole(self):
         self.client.create_model(self.model)
         buffer = io.BytesIO()
         buffer.write(Path(CLASSIFIER).read_bytes())
         with self.assertWarnsRegex(UserWarning, "without examples"):
             version = self.client.register(self.model, "v1", buffer, wait=False)
-        self.assertIn(version, {version})
         self.assertEqual(2, len(version.schema["outputs"]))
+
+    def test_an_open_file_and_half_a_schema_are_refused_with_their_remedies(self):
+        with open(CLASSIFIER, "rb") as file:
+            self.assertRaisesRegex(althing.InvalidInput, "give its path", self.client.register, self.model, "v1", file)
+        half = {"outputs": [{"name": "label", "datatype": "INT64", "shape": [-1]}]}
+        with self.assertRaisesRegex(althing.InvalidInput, "needs inputs and outputs"):
+            self.client.register(self.model, "v1", CLASSIFIER, schema=half, examples=EXAMPLES)
 
     def test_a_parameter_may_be_a_class_of_arrays_or_have_a_dtype(self):
         self.client.create_model(self.model)
