@@ -3,7 +3,6 @@ package io.althing.console;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.files.EditedText;
 import io.althing.page.FieldChange;
-import io.althing.page.PolicyChanges;
 import io.althing.registry.Blob;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.LeftOut;
@@ -65,7 +64,7 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
                     changes.apply(file.policy()),
                     open.filter(set -> file.leftOut().isEmpty() && !set.global().equals(file.digest()))
                             .map(set -> changes.apply(Policies.global(state, set.number()))),
-                    text(state, file.file()), PolicyChanges.fields(GlobalPolicy.class, file.policy())));
+                    text(state, file.file()), language.values(file.policy())));
         });
         state.all(Table.REGION_POLICIES, "").forEach(file -> {
             Region region = file.policy().region();
@@ -77,7 +76,7 @@ public record PoliciesPage(PageLayout layout, long active, Optional<PolicySet> c
                     changes.apply(file.policy()),
                     open.filter(set -> file.leftOut().isEmpty() && !file.digest().equals(set.files().get(region)))
                             .map(set -> changes.apply(Policies.region(state, set.number(), region))),
-                    text(state, file.file()), PolicyChanges.fields(RegionPolicy.class, file.policy())));
+                    text(state, file.file()), language.values(file.policy())));
         });
         return new PoliciesPage(layout, now.active(), candidate, files, List.of());
     }

@@ -32,6 +32,12 @@ public interface PolicyLanguage {
     /** The values that differ, by their paths. */
     List<FieldChange> changes(GlobalPolicy before, GlobalPolicy after);
 
+    /** All values, a line each. */
+    String values(RegionPolicy policy);
+
+    /** All values, a line each. */
+    String values(GlobalPolicy policy);
+
     /** The installation's; where this module runs alone, one that knows only the registry's records. */
     static PolicyLanguage installed() {
         return ServiceLoader.load(PolicyLanguage.class, PolicyLanguage.class.getClassLoader()).findFirst()

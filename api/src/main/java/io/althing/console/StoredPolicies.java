@@ -24,4 +24,14 @@ final class StoredPolicies implements PolicyLanguage {
     public List<FieldChange> changes(GlobalPolicy before, GlobalPolicy after) {
         return PolicyChanges.between(GlobalPolicy.class, before, after);
     }
+
+    @Override
+    public String values(RegionPolicy policy) {
+        return PolicyChanges.fields(RegionPolicy.class, policy);
+    }
+
+    @Override
+    public String values(GlobalPolicy policy) {
+        return PolicyChanges.fields(GlobalPolicy.class, policy);
+    }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lets the console read policy files as agents and {@code althing policy validate} do. */
@@ -46,6 +47,21 @@ public final class ConsolePolicies implements PolicyLanguage {
     @Override
     public List<FieldChange> changes(GlobalPolicy before, GlobalPolicy after) {
         return changes(WrittenPolicy.fields(before), WrittenPolicy.fields(after));
+    }
+
+    @Override
+    public String values(RegionPolicy policy) {
+        return lines(WrittenPolicy.fields(policy, policy));
+    }
+
+    @Override
+    public String values(GlobalPolicy policy) {
+        return lines(WrittenPolicy.fields(policy));
+    }
+
+    private static String lines(Map<String, String> values) {
+        return values.entrySet().stream().map(value -> value.getKey() + ": " + value.getValue())
+                .collect(Collectors.joining("\n"));
     }
 
     private static List<FieldChange> changes(Map<String, String> before, Map<String, String> after) {

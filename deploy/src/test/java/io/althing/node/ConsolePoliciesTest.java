@@ -29,6 +29,14 @@ class ConsolePoliciesTest {
         return ((Reading.ForAll) read(bakeTime)).policy();
     }
 
+    @Test
+    void the_values_that_count_have_the_names_and_units_of_the_files() {
+        assertThat(language.values(policy("2h")).lines()).contains("spec.bakeTime: 2h");
+        assertThat(language.values(forModels("fraud").policy()).lines())
+                .contains("forModels[fraud].spec.analysis.metrics[0].rollbackBeyond.absolute: 2")
+                .noneMatch(line -> line.contains("Millis"));
+    }
+
     private Reading.ForRegion forModels(String... names) {
         String head = """
                 apiVersion: althing.io/v1
