@@ -55,13 +55,13 @@ public record StoryLine(Happened entry, List<Link> links) {
                         "/console/rollouts/" + id)));
         // each of a node's activities names its own model
         boolean ofNode = entry.events(Event.OfNode.class).findAny().isPresent();
-        return new StoryLine(words(entry, models, subjects).about(ofNode ? Set.of() : models),
+        return new StoryLine(words(entry, models, subjects).about(ofNode || ofRegion(entry) ? Set.of() : models),
                 Stream.of(models.stream().limit(MOST).map(model -> new Link(model, "/console/models/" + model)),
                         versions, segments(entry), rollouts, votes(entry, subjects), policies(entry))
                         .flatMap(each -> each).toList());
     }
 
-    /** A rollout's sentences name its version if the entry speaks of another one, too. */
+    /** A rollout's sentences name its version if the entry speaks of another one, too, or of a whole region. */
     static Happened words(LogEntry entry, Set<String> models, RolloutSubjects subjects) {
         Function<Event, Optional<VersionRef>> subject = event -> rollout(event).flatMap(id -> subjects.of(id.value()))
                 .map(own -> new VersionRef(new ModelName(own.model()), new VersionId(own.version())));
@@ -70,7 +70,15 @@ public record StoryLine(Happened entry, List<Link> links) {
             case Event.RolloutRequested e -> Stream.of(new VersionRef(e.model(), e.version()));
             default -> subject.apply(event).stream();
         }).distinct().count();
-        return versions > 1 || models.size() > 1 ? Happened.of(entry, subject) : Happened.of(entry);
+        return versions > 1 || models.size() > 1 || ofRegion(entry) ? Happened.of(entry, subject) : Happened.of(entry);
+    }
+
+    /** Whether the entry changes a region for all models, and their rollouts only in consequence. */
+    private static boolean ofRegion(LogEntry entry) {
+        return entry.events().stream()
+                .anyMatch(event -> event instanceof Event.RegionHeld || event instanceof Event.RegionReleased
+                        || event instanceof Event.RegionAbsent || event instanceof Event.RegionReturned
+                        || event instanceof Event.RegionAdded || event instanceof Event.RegionRemoved);
     }
 
     /** The rollout of an event that may share its entry with another rollout's. */

@@ -2,12 +2,14 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.RolloutSubjects;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.history.LogEntry;
 import io.althing.page.Words;
 import io.althing.registry.Activity;
 import io.althing.registry.Applied;
+import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegionPolicy;
@@ -40,6 +42,23 @@ class HistoryLinesTest {
         assertThat(StoryLine.words(entry, Set.of("digits"), id -> Optional.of(
                 new RolloutSubjects.Subject("digits", town.rollout(new RolloutId(id)).version().value()))).what())
                 .contains("digits v2: us-east promoted");
+    }
+
+    @Test
+    void a_regions_hold_is_not_told_as_that_of_the_model_whose_rollout_it_leaves() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.does(Town.OPERATOR, new Command.HoldRegion(Town.AP, "maintenance"));
+        Sha256 none = Sha256.of("");
+        var entry = new LogEntry(0, new AuditEntryCodec.Entry(new Applied(0, Town.NOON, Town.NOON), "", Town.OPERATOR,
+                "", town.last(), List.of(), none, none));
+
+        List<String> words = StoryLine.of(entry, Map.of(EntryField.MODEL, Set.of("digits")),
+                any -> Optional.of(new RolloutSubjects.Subject("digits", "v2"))).entry().what();
+
+        assertThat(words.getFirst()).startsWith("ap-south is on hold");
+        assertThat(words).anyMatch(sentence -> sentence.startsWith("digits v2: ap-south"));
     }
 
     @Test
