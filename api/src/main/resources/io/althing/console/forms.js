@@ -499,7 +499,6 @@ function newFreeze() {
       : `: a ${end.toLocaleDateString('en', {weekday: 'long'})}${end.getTimezoneOffset() ? `. In UTC that is ${end.toLocaleDateString('en', {weekday: 'long', timeZone: 'UTC'})}, ${end.toISOString().slice(0, 16).replace('T', ' ')}` : ''}.`);
   };
   until.value = inZone(morning(1));
-  until.min = inZone(new Date(Date.now() + 60_000));
   until.max = inZone(new Date(Date.now() + 366 * 86_400_000));
   until.addEventListener('input', describe);
   describe();
