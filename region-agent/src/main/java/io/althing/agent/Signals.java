@@ -32,6 +32,8 @@ final class Signals {
     /** Where most checks have no error, one that has any looks unusual; so a check must also be beyond chance. */
     private static final double DEVIATIONS = 3.5;
     private static final double USUAL_CHECKS = 120;
+    /** So much further beyond chance, a check is unusual whatever its score, which falls with the number of metrics. */
+    private static final double FAR_BEYOND = 2.5;
 
     private Signals() {}
 
@@ -63,8 +65,8 @@ final class Signals {
     }
 
     private static boolean unusual(CheckForest.Rank rank) {
-        return rank.checks() >= ENOUGH_CHECKS && rank.score() >= UNUSUAL
-                && rank.deviations() >= beyondChance(rank.index());
+        return rank.checks() >= ENOUGH_CHECKS
+                && rank.deviations() >= beyondChance(rank.index()) + (rank.score() >= UNUSUAL ? 0 : FAR_BEYOND);
     }
 
     /** In a long wait, a check's chance of a false alarm falls with the square of their number, so that the chances have a small sum. */

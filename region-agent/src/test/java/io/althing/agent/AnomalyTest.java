@@ -81,6 +81,12 @@ class AnomalyTest {
         assertThat(raises(new CheckForest.Rank(3, 0, 50, deviations, checks))).isEqualTo(raised);
     }
 
+    @ParameterizedTest
+    @CsvSource({"4, false", "7, true"})
+    void a_jump_in_one_of_many_metrics_raises_it_despite_a_low_score(double deviations, boolean raised) {
+        assertThat(raises(new CheckForest.Rank(1.6, 0, 80, deviations, 100))).isEqualTo(raised);
+    }
+
     /** The first check that raises the signal; {@link #CHECKS} if none does. */
     private int first(IntFunction<MetricCounts> counts) {
         var forest = new CheckForest(1);
