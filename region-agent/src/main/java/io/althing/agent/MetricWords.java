@@ -76,7 +76,7 @@ final class MetricWords {
         double scale = rate ? 100 : 1;
         double most = rate ? 1 : cap(rule);
         return String.format(Locale.ROOT, "%+." + decimals(effect, scale) + "f",
-                scale * Math.clamp(value, -most, most));
+                scale * Math.clamp(value, -most, most)).replaceFirst("^-(?=[0.]+$)", "+");
     }
 
     /** No difference of two means is larger. */

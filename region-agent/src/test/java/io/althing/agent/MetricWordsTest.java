@@ -31,6 +31,7 @@ class MetricWordsTest {
     @CsvSource({"-1200, -5070, 3290, 'accuracy -100.00 points (-100.00 to +100.00), too few users to tell'",
             "-300, -400, -200, accuracy -30.00 points (-40.00 to -20.00)",
             "-90, -300, 30, 'accuracy -9.00 points (-30.00 to +3.00), too few users to tell'",
+            "-0.01, -30, 10, accuracy +0.00 points (-3.00 to +1.00)",
             "-4, -30, 10, accuracy -0.40 points (-3.00 to +1.00)",
             "-0.03, -0.04, -0.02, accuracy -0.0030 points (-0.0040 to -0.0020)"})
     void a_large_loss_that_may_be_chance_is_called_so(double estimate, double low, double high, String words) {

@@ -60,7 +60,10 @@ final class RolloutLimit {
         return running < most
                 ? Optional.empty()
                 : Optional.of(DecisionContext.notNow(RULE,
-                        running + " rollouts are in flight and global.yaml allows " + most
+                        running + (running == 1 && context.follows(FeatureLevel.CONFIRMED_ROLLBACKS)
+                                ? " rollout is"
+                                : " rollouts are")
+                                + " in flight and global.yaml allows " + most
                                 + queue(context, running - most + 1) + remedy));
     }
 
