@@ -45,8 +45,9 @@ final class Signals {
                 .ifPresent(drift -> found.put(Finding.DRIFT, moved(drift.quantity())
                         + "; by chance it would in fewer than 1 of 1000 rollouts"));
         if (unusual(outlook.anomaly())) {
-            found.put(Finding.ANOMALY, words("the last check is %.1f times as unusual as the %d before",
-                    outlook.anomaly().score(), outlook.anomaly().checks()));
+            found.put(Finding.ANOMALY, words(
+                    "in one of the last four checks, a metric was %.1f standard deviations from its usual difference",
+                    outlook.anomaly().deviations()));
         }
         outlook.warning().filter(warning -> warning.level() == EarlyWarning.Level.ACT)
                 .ifPresent(warning -> found.put(Finding.EARLY_WARNING, words(

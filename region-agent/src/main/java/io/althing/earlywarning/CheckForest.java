@@ -66,16 +66,18 @@ public final class CheckForest {
                     .outputAfter(FEWEST).parallelExecutionEnabled(false).build());
         }
         RandomCutForest trees = forest.get(0);
-        Rank rank = trees.isOutputReady() ? rank(trees.getAnomalyScore(point), point, check.index()) : Rank.NONE;
-        trees.update(point);
+        double deviations = IntStream.range(0, point.length).mapToDouble(i -> Math.abs(point[i])).max().orElse(0);
+        Rank rank = trees.isOutputReady() ? rank(trees.getAnomalyScore(point), deviations, check.index()) : Rank.NONE;
+        if (deviations <= UsualDifference.OUTLIER) {
+            trees.update(point);
+        }
         return rank;
     }
 
-    private Rank rank(double score, float[] point, long index) {
+    private Rank rank(double score, double deviations, long index) {
         scores.add(score);
         long higher = scores.stream().filter(s -> s >= score).count();
-        return new Rank(score, higher / (double) scores.size(), scores.size(),
-                IntStream.range(0, point.length).mapToDouble(i -> Math.abs(point[i])).max().orElse(0), index);
+        return new Rank(score, higher / (double) scores.size(), scores.size(), deviations, index);
     }
 
     private float[] differences(List<MetricCounts> metrics) {

@@ -11,6 +11,11 @@ import java.util.Optional;
  * or its highest if more share that.
  */
 final class UsualDifference {
+    /** A check this many deviations away is not learned as usual, or it would hide the next jump. */
+    static final double OUTLIER = 4;
+
+    /** So many outliers in a row are a lasting change. */
+    private static final int LASTING = 3;
     private static final double HIGH = 0.9;
     private static final int HALVINGS = 60;
 
@@ -19,6 +24,8 @@ final class UsualDifference {
     private double weights;
     private double squares;
     private long checks;
+    private boolean warm;
+    private int outliers;
 
     /** Users with and without the event, in each version. */
     private record Table(double canaryWith, double canaryWithout, double stableWith, double stableWithout) {
@@ -111,9 +118,17 @@ final class UsualDifference {
         if (seen.canary() == 0 || seen.stable() == 0) {
             return 0;
         }
+        // the first check may be that of a cold canary
+        if (!warm) {
+            warm = true;
+            return 0;
+        }
         double distance = seen.free() && weights > 0 ? distance(seen) : 0;
-        // latencies vary more from check to check than their number explains
-        double spread = Math.sqrt(Math.max(1, squares / Math.max(1, checks)));
+        double spread = spread(seen);
+        outliers = Math.abs(distance) > OUTLIER * spread ? outliers + 1 : 0;
+        if (outliers > 0 && outliers < LASTING) {
+            return distance / spread;
+        }
         squares += distance * distance;
         checks++;
         double users = seen.canary() + seen.stable();
@@ -121,6 +136,12 @@ final class UsualDifference {
         forStable += seen.canaryWithout() * seen.stableWith() / users;
         weights += seen.weight();
         return distance / spread;
+    }
+
+    /** Latencies vary more from check to check than their number explains. What exceeds chance grows with a check's users. */
+    private double spread(Table seen) {
+        double excess = Math.max(0, squares - checks - Math.sqrt(2.0 * checks));
+        return Math.sqrt(1 + excess / Math.max(1, weights) * seen.weight());
     }
 
     private double distance(Table seen) {

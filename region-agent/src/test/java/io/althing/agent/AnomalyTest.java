@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AnomalyTest {
     private static final int CHECKS = 120;
@@ -43,6 +44,24 @@ class AnomalyTest {
                 errors(1_500, 0.3 + 0.05 * random.nextGaussian()), errors(1_500, 0.3))) < CHECKS).count();
 
         assertThat(raised).isLessThanOrEqualTo(2);
+    }
+
+    @Test
+    void a_larger_step_after_a_long_wait_raises_it_in_few_rollouts() {
+        long raised = IntStream.range(0, 5).filter(rollout -> first(540, check -> {
+            int canary = check < 500 ? 30 : 750;
+            return new MetricCounts("error_rate", errors(canary, 0.3 + 0.06 * random.nextGaussian()),
+                    errors(1_000, 0.3));
+        }) < 540).count();
+
+        assertThat(raised).isLessThanOrEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10})
+    void one_bad_check_at_the_beginning_does_not_hide_a_later_jump(int bad) {
+        assertThat(first(check -> new MetricCounts("error_rate",
+                errors(1_500, check == bad ? 0.3 : check < 60 ? 0.01 : 0.05), errors(1_500, 0.01)))).isEqualTo(60);
     }
 
     @Test
@@ -89,13 +108,17 @@ class AnomalyTest {
 
     /** The first check that raises the signal; {@link #CHECKS} if none does. */
     private int first(IntFunction<MetricCounts> counts) {
+        return first(CHECKS, counts);
+    }
+
+    private int first(int checks, IntFunction<MetricCounts> counts) {
         var forest = new CheckForest(1);
-        for (int check = 0; check < CHECKS; check++) {
+        for (int check = 0; check < checks; check++) {
             if (raises(forest.check(new CheckCounts(check + 1, 0, 0, List.of(counts.apply(check)))))) {
                 return check;
             }
         }
-        return CHECKS;
+        return checks;
     }
 
     private boolean raises(CheckForest.Rank rank) {
