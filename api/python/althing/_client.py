@@ -268,7 +268,7 @@ class Client:
         model: str,
         version: Version | str | None = None,
         *,
-        reason: str,
+        reason: str | BaseException,
         to: Version | str | None = None,
         regions: Iterable[str] | None = None,
         key: Key | None = None,
@@ -276,7 +276,7 @@ class Client:
         """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
         path = f"/v1/models/{_segment(model)}"
         names = {field: _version(model, name) for field, name in _given(version=version, to=to).items()}
-        body = {**names, **_given(reason=reason, regions=_regions(regions))}
+        body = {**names, **_given(reason=_values.urgent_reason(reason), regions=_regions(regions))}
         with self._api.before_change(key):
             # a read passes a partitioned region sooner than a change does
             self._api.get(path)

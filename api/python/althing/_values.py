@@ -64,6 +64,12 @@ def encode(value: Any) -> bytes:
         raise InvalidInput(f"a dict cannot be sent ({error}); in an example, give its values as a list") from None
 
 
+def urgent_reason(reason: str | BaseException) -> str:
+    """An emergency must not fail for a long traceback, whose beginning and end say most."""
+    text = f"{type(reason).__name__}: {reason}" if isinstance(reason, BaseException) else reason
+    return f"{text[:490]} ... {text[-490:]}" if isinstance(text, str) and len(text) > 1000 else text
+
+
 def _converted(value: Any) -> Any:
     # as databases give ids and amounts
     if isinstance(value, UUID):

@@ -526,6 +526,13 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.InvalidInput, "needs inputs and outputs"):
             self.client.register(self.model, "v1", CLASSIFIER, schema=half, examples=EXAMPLES)
 
+    def test_a_rollback_is_not_refused_for_a_reason_that_is_a_long_exception(self):
+        self.client.create_model(self.model)
+        with self.assertRaises(althing.Refused) as refusal:
+            self.client.rollback(self.model, reason=ValueError("x" * 5000 + "end"))
+        self.assertNotEqual("reason", refusal.exception.field)
+        self.assertRegex(_values.urgent_reason(ValueError("x" * 5000 + "end")), r"^ValueError: x+ \.\.\. x+end$")
+
     def test_a_parameter_may_be_a_class_of_arrays_or_have_a_dtype(self):
         self.client.create_model(self.model)
         parameters = {"dtype": array.array, "encoder": SimpleNamespace(dtype="float32")}
