@@ -26,11 +26,13 @@ import java.util.function.BinaryOperator;
  */
 public record Shares(String region, String chart) {
     private static final int FULL = 100;
+    /** The last share needs some width to be seen. */
+    private static final double TAIL = 1.05;
 
     private record Change(Instant at, double percent) {}
 
     /**
-     * A chart for each region that reported users of the version, up to the rollout's end and the confirmations of what was decided by then.
+     * A chart for each region that reported users of the version, from the rollout's first step up to its end and the confirmations of what was decided by then.
      *
      * @param story oldest first
      */
@@ -39,7 +41,10 @@ public record Shares(String region, String chart) {
         Optional<LogEntry> ending = story.reversed().stream().filter(entry -> entry.events(Event.RolloutMoved.class)
                 .anyMatch(moved -> moved.state().ended() || moved.state() == Rollout.State.ROLLED_BACK)).findFirst();
         long lastTarget = ending.map(entry -> entry.entry().at().index()).orElse(Long.MAX_VALUE);
-        Instant from = story.isEmpty() ? now : story.getFirst().time();
+        Instant from = story.stream()
+                .filter(entry -> entry.events(Event.RegionAdvanced.class)
+                        .anyMatch(e -> e.rollout().equals(rollout.id())))
+                .findFirst().or(() -> story.stream().findFirst()).map(LogEntry::time).orElse(now);
         Map<Region, List<Change>> regions = new TreeMap<>();
         rows.hadBefore().forEach(region -> regions.put(region, new ArrayList<>(List.of(new Change(from, FULL)))));
         Map<Region, Event.TargetChanged> targets = new TreeMap<>();
@@ -63,14 +68,14 @@ public record Shares(String region, String chart) {
     }
 
     private static String chart(List<Change> changes, Instant from, Instant to) {
-        double seconds = Math.max(1, Duration.between(from, to).toMillis() / 1000.0);
+        double seconds = TAIL * Math.max(1, Duration.between(from, to).toMillis() / 1000.0);
         double unit = seconds < 300 ? 1 : seconds < 18_000 ? 60 : 3600;
         var axes = new Axes(new Axes.Box(46, 8, 330, 80), 0, seconds / unit, 0, FULL);
         var svg = new Svg(390, 112).named("Share of the traffic over time");
         List<Svg.Point> outline = new ArrayList<>(List.of(axes.at(0, 0)));
         double before = 0;
         for (Change change : changes) {
-            double x = Duration.between(from, change.at()).toMillis() / 1000.0 / unit;
+            double x = Math.max(0, Duration.between(from, change.at()).toMillis()) / 1000.0 / unit;
             outline.add(axes.at(x, before));
             outline.add(axes.at(x, change.percent()));
             before = change.percent();

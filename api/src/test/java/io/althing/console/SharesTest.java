@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -32,15 +33,24 @@ class SharesTest {
 
     /** The share with which each chart ends. */
     private List<String> ends(RolloutId id) {
-        var clock = InstantSource.fixed(Town.NOON);
+        return charts(id, Duration.ZERO).stream().map(shares -> shares.region() + " " + percent(shares.chart()))
+                .toList();
+    }
+
+    /** @param pace the time between two commands */
+    private List<Shares> charts(RolloutId id, Duration pace) {
+        var now = new AtomicReference<>(Town.NOON);
+        InstantSource clock = now::get;
         try (var store = new MemoryStore(new NodeId("node-a"), new Registry((key, statement, signature) -> true),
                 Codecs.create(), clock)) {
-            town.asked().forEach(proposal -> store.propose(proposal, Duration.ofSeconds(5)).join());
+            town.asked().forEach(proposal -> {
+                now.updateAndGet(time -> time.plus(pace));
+                store.propose(proposal, Duration.ofSeconds(5)).join();
+            });
             var search = new AuditIndex(store.audit(), new StateSubjects(store), new MemoryKeyValue(),
                     System::nanoTime);
             return Shares.of(RolloutRows.of(town.state(), id).orElseThrow(),
-                    new History(store, search, clock).story(town.rollout(id)), Town.NOON).stream()
-                    .map(shares -> shares.region() + " " + percent(shares.chart())).toList();
+                    new History(store, search, clock).story(town.rollout(id)), clock.instant());
         }
     }
 
@@ -58,6 +68,14 @@ class SharesTest {
         assertThat(ends(id)).containsExactly("ap-south 10");
         town.confirmAll();
         assertThat(ends(id)).containsExactly("ap-south 0");
+    }
+
+    @Test
+    void the_last_share_has_a_width_although_it_ends_the_story() {
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.confirm(Town.AP);
+        assertThat(charts(id, Duration.ofSeconds(1)).getFirst().chart()).contains("360.3,80.0 376.0,80.0");
     }
 
     @Test
