@@ -90,7 +90,8 @@ record PolicyDiff(List<Change> changes, @JsonIgnore List<Change> written, List<O
     /** @param stored stands in where a policy from the API differs in what no file can say */
     private static List<Change> written(String of, Map<String, String> before, Map<String, String> after,
             List<Change> stored) {
-        List<Change> written = Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
+        List<Change> written = Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct()
+                .sorted(WrittenPolicy.ORDER)
                 .map(field -> new Change(of, field, before.getOrDefault(field, ""), after.getOrDefault(field, "")))
                 .filter(change -> !change.before().equals(change.after())).toList();
         return written.isEmpty() ? stored : written;

@@ -65,7 +65,7 @@ public final class ConsolePolicies implements PolicyLanguage {
     }
 
     private static List<FieldChange> changes(Map<String, String> before, Map<String, String> after) {
-        return Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted()
+        return Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().sorted(WrittenPolicy.ORDER)
                 .map(field -> new FieldChange(named(field, before, after), before.getOrDefault(field, ""),
                         after.getOrDefault(field, "")))
                 .filter(change -> !change.before().equals(change.after())).toList();

@@ -11,6 +11,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import java.math.BigDecimal;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -19,6 +20,10 @@ import java.util.stream.Stream;
 
 /** From the registry's record back to the fields of a file, with each value in one spelling. */
 public final class WrittenPolicy {
+    /** Of paths, with {@code steps[2]} before {@code steps[10]}. */
+    public static final Comparator<String> ORDER = Comparator
+            .comparing((String path) -> path.replaceAll("\\[(\\d)]", "[0$1]")).thenComparing(Comparator.naturalOrder());
+
     private static final JsonNodeFactory JSON = new JsonNodeFactory(true);
 
     private WrittenPolicy() {}
@@ -29,14 +34,14 @@ public final class WrittenPolicy {
      * @param other what it is compared with. If a metric or a policy has another place there, its list goes by names, and one more value tells their order
      */
     public static SortedMap<String, String> fields(RegionPolicy policy, RegionPolicy other) {
-        SortedMap<String, String> all = new TreeMap<>();
+        SortedMap<String, String> all = new TreeMap<>(ORDER);
         flatten("", whole(policy), whole(other), all);
         return all;
     }
 
     /** Values by their paths. */
     public static SortedMap<String, String> fields(GlobalPolicy policy) {
-        SortedMap<String, String> all = new TreeMap<>();
+        SortedMap<String, String> all = new TreeMap<>(ORDER);
         flatten("", tree(policy), JSON.missingNode(), all);
         return all;
     }

@@ -11,6 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WrittenPolicyTest {
+    @Test
+    void the_eleventh_step_is_listed_after_the_third() {
+        assertThat(WrittenPolicy.ORDER.compare("steps[2].pause", "steps[10].setWeight")).isNegative();
+    }
+
     private static <T> T read(String text, Class<T> type) {
         PolicyFile.Result read = PolicyFile.read("policy.yaml", text.getBytes(StandardCharsets.UTF_8));
         assertThat(read).isInstanceOf(type);
