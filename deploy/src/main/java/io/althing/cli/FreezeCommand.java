@@ -86,15 +86,23 @@ final class FreezeCommand implements Callable<Integer> {
         try {
             JsonNode all = client.need(ApiRequest.get(PATH + "?consistency=linearizable").briefly()).json()
                     .path("items");
-            List<String> others = all.valueStream().filter(other -> !other.path("id").equals(begun.path("id")))
-                    .map(other -> "this does not replace " + line(other)).toList();
+            List<JsonNode> others = all.valueStream().filter(other -> !other.path("id").equals(begun.path("id")))
+                    .toList();
             return others.size() < all.size()
-                    ? others
+                    ? others.stream()
+                            .filter(other -> overlap(begun.path("models"), other.path("models"))
+                                    && overlap(begun.path("regions"), other.path("regions")))
+                            .map(other -> "this does not replace " + line(other)).toList()
                     : List.of(
                             "warning: this freeze has ended already, or somebody has lifted it; see `althing freeze --list`");
         } catch (UserError unread) {
             return List.of();
         }
+    }
+
+    private static boolean overlap(JsonNode names, JsonNode others) {
+        return names.isEmpty() || others.isEmpty()
+                || names.valueStream().anyMatch(others.valueStream().toList()::contains);
     }
 
     /** An empty list, as from variables that are not set, would mean all. */

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FreezeCommandTest {
     private static final String ID = "01JAAAAAAAAAAAAAAAAAAAAA01";
@@ -216,5 +219,18 @@ class FreezeCommandTest {
                 list(FREEZE, FREEZE.replace(ID, "FIRST")));
         assertThat(run("freeze", "--until=3d", "--reason=sale")).isZero();
         assertThat(told.toString()).containsOnlyOnce("does not replace").contains("does not replace freeze FIRST");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"models", "regions"})
+    void a_freeze_says_nothing_of_one_that_holds_something_else(String field) {
+        BiFunction<String, String, String> freeze = (id, name) -> """
+                {"id": "%s", "%s": ["%s"], "until": "2031-01-06T08:00:00Z", "by": "olga", "reason": "sale"}"""
+                .formatted(id, field, name);
+        region.answer("POST /v1/freezes", 201, freeze.apply(ID, "one")).answer(
+                "GET /v1/freezes?consistency=linearizable", 200,
+                list(freeze.apply(ID, "one"), freeze.apply("SAME", "one"), freeze.apply("OTHER", "two")));
+        assertThat(run("freeze", "--until=3d", "--reason=sale")).isZero();
+        assertThat(told.toString()).contains("does not replace freeze SAME").doesNotContain("OTHER");
     }
 }
