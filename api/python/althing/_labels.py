@@ -80,12 +80,14 @@ def _items(labels: Any) -> list[dict[str, Any]]:
     labels = _values.bare(labels)
     index = getattr(labels, "index", None)
     index_name = getattr(index, "name", None)
-    by_index = index_name in ("requestId", "unit")
+    levels = [name for name in getattr(index, "names", None) or [index_name] if name in ("requestId", "unit")]
     if hasattr(labels, "to_dicts"):
         return list(labels.to_dicts())
     if hasattr(labels, "columns") and hasattr(labels, "to_dict"):
-        ids_in_index = by_index and not {"requestId", index_name} & set(labels.columns)
-        return list((labels.reset_index() if ids_in_index else labels).to_dict("records"))
+        missing = [] if "requestId" in labels.columns else [name for name in levels if name not in labels.columns]
+        return list((labels.reset_index(missing) if missing else labels).to_dict("records"))
+    if levels and getattr(index, "nlevels", 1) > 1:
+        return _items(labels.to_frame("label"))
     if hasattr(labels, "items"):
         if "requestId" in labels or "unit" in labels:
             return [dict(labels.items())]

@@ -267,8 +267,16 @@ class ClientTest(unittest.TestCase):
     def test_a_tables_index_of_requests_is_not_left_out_for_a_column_of_users(self):
         rows = [{"requestId": "r-1", "unit": "ann", "label": 1}]
         table = SimpleNamespace(index=SimpleNamespace(name="requestId"), columns=["unit", "label"], to_dict=None)
-        table.reset_index = lambda: SimpleNamespace(to_dict=lambda form: rows)
+        table.reset_index = lambda levels: SimpleNamespace(to_dict=lambda form: rows)
         self.assertEqual(rows, _labels._items(table))
+
+    def test_an_index_of_several_levels_gives_its_ids_and_nothing_else(self):
+        index = SimpleNamespace(name=None, names=["day", "requestId"], nlevels=2)
+        table = SimpleNamespace(index=index, columns=["label"], to_dict=None)
+        table.reset_index = lambda levels: SimpleNamespace(to_dict=lambda form: [dict.fromkeys([*levels, "label"], 1)])
+        series = SimpleNamespace(index=index, to_frame=lambda name: table)
+        for labels in (table, series):
+            self.assertEqual([{"requestId": 1, "label": 1}], _labels._items(labels))
 
     def test_a_table_of_integers_and_floats_keeps_large_ids(self):
         row = [2**62 + 1, 3.0]
