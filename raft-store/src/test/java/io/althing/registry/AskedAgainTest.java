@@ -82,6 +82,31 @@ class AskedAgainTest {
     }
 
     @Test
+    void a_waiver_for_a_quiet_region_spares_one_that_has_had_its_result() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2, Town.AP, Town.US);
+        town.advance(id, Town.AP);
+        town.advance(id, Town.US);
+        town.confirmAll();
+        town.passes(2_000);
+        for (Region region : List.of(Town.US, Town.AP)) {
+            town.does(Town.agent(region),
+                    new Command.ReportFinding(id, region, Finding.INCONCLUSIVE, "few", Town.signed(region)));
+            town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        }
+        town.passed(id, Town.US, true);
+        town.advance(id, Town.US);
+        town.confirmAll();
+
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, "ap-south has too few users"));
+        goesOn(town, id);
+
+        assertThat(town.part(id, Town.AP).excused()).isTrue();
+        assertThat(town.part(id, Town.US).excused()).isFalse();
+        assertThat(town.part(id, Town.US).passed()).isLessThan(town.part(id, Town.US).step());
+    }
+
+    @Test
     void the_answer_to_an_undecided_vote_is_not_for_a_region_that_measures() {
         Town town = Town.serving();
         RolloutId id = town.rollout(Town.V2);

@@ -101,8 +101,14 @@ public final class Questions {
         List<RolloutSteps.Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
         return asking.isEmpty()
                 && (FeatureLevel.agreed(state) < FeatureLevel.QUESTIONS || RolloutSteps.pausedByPersonAlone(rollout))
-                        ? places
+                        ? places.stream().filter(place -> !proven(state, place.part())).toList()
                         : asking;
+    }
+
+    /** Whether the region has had its result since it asked, and has taken a step on it. */
+    private static boolean proven(RegistryState state, RegionRollout part) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.PROVEN_UNWAIVED && part.promotable() && !part.excused()
+                && of(state, part).filter(question -> question.step() < part.step()).isPresent();
     }
 
     /** Whether only a freeze keeps the question of an earlier step. */
