@@ -28,7 +28,7 @@ import java.util.TreeSet;
  */
 public final class CanaryAnalysis {
 
-    private static final int FORMAT = 10;
+    private static final int FORMAT = 11;
     private static final int FIRST_FORMAT = 4;
 
     private final CanarySettings settings;

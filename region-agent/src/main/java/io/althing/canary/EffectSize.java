@@ -31,7 +31,7 @@ final class EffectSize {
 
     /**
      * @param totals
-     *            all counts so far, for the variances
+     *            the counts of all closed checks, for the variances
      * @param planned
      *            the difference the interval is to be narrowest for, in grid units
      */

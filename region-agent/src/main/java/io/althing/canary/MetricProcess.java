@@ -21,6 +21,8 @@ final class MetricProcess {
     private final CountsForm form;
     private final Cells open;
     private final Cells totals;
+    /** The totals of the checks that had both versions. */
+    private final Cells paired;
     private final Cells past;
     private final Cells step;
     private final MixtureProcess rollback;
@@ -46,6 +48,7 @@ final class MetricProcess {
         this.form = new CountsForm(settings, scale);
         this.open = new Cells(scale.cells());
         this.totals = new Cells(scale.cells());
+        this.paired = new Cells(scale.cells());
         this.past = new Cells(scale.cells());
         this.step = new Cells(scale.cells());
         this.rollback = MixtureProcesses.rollback(settings, tuning);
@@ -189,6 +192,7 @@ final class MetricProcess {
         }
         if (open.bothArms()) {
             effect.close(open, scale);
+            paired.addAll(open);
         }
         MetricCounts used = form.counts(open);
         totals.addAll(open);
@@ -287,14 +291,14 @@ final class MetricProcess {
 
     /** The probability that the canary's rate or mean is the better one. */
     double better() {
-        double higher = effect.higher(totals, scale);
+        double higher = effect.higher(paired, scale);
         return settings.bad() == HarmDirection.INCREASE ? 1 - higher : higher;
     }
 
     private Optional<Effect> effect() {
         return settings.kind() instanceof MetricKind.Quantile q
                 ? new QuantileEffect(q.quantile().doubleValue(), scale).effect(compared())
-                : effect.effect(totals, scale, planned(), settings.bad());
+                : effect.effect(paired, scale, planned(), settings.bad());
     }
 
     private Cells compared() {
@@ -343,12 +347,13 @@ final class MetricProcess {
         if (quantiles.isPresent()) {
             quantiles.get().save(out);
         }
+        paired.save(out);
     }
 
     /**
      * @param format of the snapshot: from 5 on it knows of units that prove nothing new, from 6 on what counts of means left over, from 7 on
      *            of values below a quantile's grid and of its pools, from 8 on of values that stopped coming, from 9 on of an outage of both versions,
-     *            from 10 on of money that has not entered and of {@link StepQuantiles}
+     *            from 10 on of money that has not entered and of {@link StepQuantiles}, from 11 on of checks without the stable version
      */
     void load(DataInput in, int format) throws IOException {
         for (Cells cells : new Cells[]{open, totals, past, step}) {
@@ -386,6 +391,11 @@ final class MetricProcess {
             quantiles.get().load(in);
         } else {
             quantiles.ifPresent(each -> each.add(step, step));
+        }
+        if (format >= 11) {
+            paired.load(in);
+        } else {
+            paired.addAll(totals);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.althing.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.althing.registry.evidence.LogWealth;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** The file holds 30 checks of two equal versions. The expected figures are those of the build that wrote it. */
+/** Each file holds 30 checks of two equal versions. The expected figures are those of the build that wrote it. */
 class EarlierSnapshotTest {
     private static final CanarySettings P95 = CanarySettings.of(new MetricSettings("latency",
             new MetricKind.Quantile(new BigDecimal("0.95")), HarmDirection.INCREASE,
@@ -30,6 +31,26 @@ class EarlierSnapshotTest {
 
         assertThat(evidence.rollback()).isEqualTo(new LogWealth(-2_991_086_351L));
         assertThat(evidence.of("latency").effect()).contains(new Effect(979_166_667, 882_352_941, 1_108_695_652));
+    }
+
+    @Test
+    void a_rate_of_format_10_keeps_its_range_while_the_canary_has_all_users() throws IOException {
+        var errors = CanarySettings.of(new MetricSettings("errors", new MetricKind.Rate(), HarmDirection.INCREASE,
+                new Limits(new Threshold.Absolute(new BigDecimal("0.01")), Optional.empty(), Optional.empty()),
+                Standing.ordinary()));
+        var analysis = CanaryAnalysis.restore(errors,
+                Files.readAllBytes(Path.of("src", "test", "resources", "memories", "rate-format-10.bin")));
+        var written = new Effect(3_888_889, -5_973_537, 15_453_668);
+        assertThat(analysis.evidence().of("errors").effect()).contains(written);
+
+        analysis.declare(10_000);
+        analysis.record(Arm.CANARY, "errors", 500, 1_000_000);
+        assertThat(analysis.closeCheck(Instant.EPOCH).counts().metrics().getFirst().canary().n()).isEqualTo(1_000_000);
+
+        Effect later = CanaryAnalysis.restore(errors, analysis.snapshot()).evidence().of("errors").effect()
+                .orElseThrow();
+        assertThat(later.low()).isEqualTo(written.low());
+        assertThat(later.high()).isCloseTo(written.high(), withinPercentage(0.1));
     }
 
     @Test
