@@ -67,7 +67,12 @@ def encode(value: Any) -> bytes:
 def urgent_reason(reason: str | BaseException) -> str:
     """An emergency must not fail for a long traceback, whose beginning and end say most."""
     text = f"{type(reason).__name__}: {reason}" if isinstance(reason, BaseException) else reason
-    return f"{text[:490]} ... {text[-490:]}" if isinstance(text, str) and len(text) > 1000 else text
+    if not isinstance(text, str):
+        return text
+    # the registry counts in UTF-16, and refuses half a surrogate pair
+    units = text.encode("utf-8", "backslashreplace").decode().encode("utf-16-le")
+    parts = [units[:980], units[-980:]] if len(units) > 2000 else [units]
+    return " ... ".join(part.decode("utf-16-le", "ignore") for part in parts)
 
 
 def _converted(value: Any) -> Any:

@@ -536,9 +536,10 @@ class ClientTest(unittest.TestCase):
 
     def test_a_rollback_is_not_refused_for_a_reason_that_is_a_long_exception(self):
         self.client.create_model(self.model)
-        with self.assertRaises(althing.Refused) as refusal:
-            self.client.rollback(self.model, reason=ValueError("x" * 5000 + "end"))
-        self.assertNotEqual("reason", refusal.exception.field)
+        for text in ("x" * 5000, "\U0001f600" * 700, "x" + "\U0001f600" * 700, "file \udcff.csv", "nul \0, \x1b[31m\r\n\u202e"):
+            with self.assertRaises(althing.Refused) as refusal:
+                self.client.rollback(self.model, reason=ValueError(text))
+            self.assertNotEqual("reason", refusal.exception.field, ascii(text[:20]))
         self.assertRegex(_values.urgent_reason(ValueError("x" * 5000 + "end")), r"^ValueError: x+ \.\.\. x+end$")
 
     def test_a_parameter_may_be_a_class_of_arrays_or_have_a_dtype(self):
