@@ -52,7 +52,7 @@ final class LongWaits {
                     || now - all.get(key) >= LASTING.toNanos())) {
                 lines.put(key, detail);
             } else if (rule.equals("not-running") && shownState.equals("paused")) {
-                CAUTION.matcher(detail).results().forEach(caution -> lines.put(key + caution.group(), caution.group()));
+                CAUTION.matcher(detail).results().forEach(caution -> lines.put(caution.group(), caution.group()));
             }
         });
         firstSeen = all;

@@ -41,6 +41,7 @@ class LongWaitsTest {
         shownState = "paused";
         assertThat(told(0, "not-running", "paused; abort ID. An abort also undoes the promotion in ap"))
                 .containsExactly("An abort also undoes the promotion in ap");
+        assertThat(told(0, "not-running", "paused and frozen. An abort also undoes the promotion in ap")).isEmpty();
         assertThat(told(0, "not-running", "Before you answer, read b: it has one agent's view. the rollout is paused"))
                 .containsExactly("Before you answer, read b: it has one agent's view");
     }
