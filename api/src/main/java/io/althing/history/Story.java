@@ -31,9 +31,11 @@ final class Story {
     static List<LogEntry> of(Rollout rollout, List<LogEntry> named, List<LogEntry> later) {
         var story = new TreeMap<Long, LogEntry>();
         Set<Long> targets = new HashSet<>();
+        Map<Long, List<Region>> foreign = new HashMap<>();
         for (LogEntry entry : named) {
             story.put(entry.auditIndex(), entry);
             targets.add(entry.entry().at().index());
+            foreign.put(entry.entry().at().index(), endedElsewhere(rollout, entry));
         }
         Map<Region, Boolean> has = new HashMap<>();
         Set<RollbackVoteId> votes = new HashSet<>();
@@ -56,11 +58,21 @@ final class Story {
                 targets.add(entry.entry().at().index());
             }
             if (back || entry.events(Event.ActualReported.class).anyMatch(
-                    e -> e.model().equals(rollout.model()) && targets.contains(e.actual().index()))) {
+                    e -> e.model().equals(rollout.model()) && targets.contains(e.actual().index())
+                            && !foreign.getOrDefault(e.actual().index(), List.of()).contains(e.region()))) {
                 story.put(entry.auditIndex(), entry);
             }
         }
         return own(rollout, List.copyOf(story.values()), votes);
+    }
+
+    /** The regions outside the rollout in which its beginning has ended the monitoring of the one before. */
+    private static List<Region> endedElsewhere(Rollout rollout, LogEntry entry) {
+        boolean ended = entry.events(Event.RolloutMoved.class)
+                .anyMatch(e -> !e.rollout().equals(rollout.id())
+                        && (e.state() == Rollout.State.SUCCEEDED || e.state() == Rollout.State.SUCCEEDED_PARTLY));
+        return entry.events(Event.TargetChanged.class).map(Event.TargetChanged::region)
+                .filter(region -> ended && !rollout.scope().contains(region)).toList();
     }
 
     /** The votes that end with a rollback in this entry. */

@@ -55,6 +55,22 @@ class PostmortemTest {
         return postmortem(rollout, List.of()).decidedBy();
     }
 
+    @Test
+    void a_rollout_does_not_tell_of_other_regions_whose_monitoring_it_has_ended() {
+        town.live(Town.V2);
+        recordAs(Town.CONTROLLER);
+        RolloutId next = town.rollout(Town.V3, Town.EU);
+        Sha256 none = Sha256.of("");
+        var begun = new LogEntry(99, new AuditEntryCodec.Entry(new Applied(town.target(Town.AP).index(), now, now), "",
+                Town.CONTROLLER, "", town.last(), List.of(), none, none));
+        assertThat(town.target(Town.AP).confirmed()).isFalse();
+        town.confirmAll();
+
+        assertThat(Story.of(town.rollout(next), List.of(begun), story).stream()
+                .flatMap(entry -> entry.events(Event.ActualReported.class)).map(Event.ActualReported::region))
+                .containsExactly(Town.EU);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void copies_of_requests_are_not_told_as_a_share_of_users(boolean passed) {
