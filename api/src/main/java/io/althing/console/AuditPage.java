@@ -45,7 +45,12 @@ public record AuditPage(PageLayout layout, Search search, List<StoryLine> entrie
         EntryFilter filter = EntryFilter.ALL;
         for (String field : search.wanted().keySet()) {
             filter = filter.with(EntryField.ofLabel(field).orElseThrow(),
-                    field.equals("model") ? ModelName.of(search.text(field)).value() : search.text(field));
+                    switch (field) {
+                        case "model" -> ModelName.of(search.text(field)).value();
+                        // as "Who" names a person for whom a service has acted
+                        case "actor" -> search.text(field).replaceFirst(" by \\S+$", "");
+                        default -> search.text(field);
+                    });
         }
         return new AuditSearch.Query(filter, AuditSearch.Order.NEWEST_FIRST, search.fromIndex(), PAGE);
     }

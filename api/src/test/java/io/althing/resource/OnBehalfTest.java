@@ -40,6 +40,8 @@ class OnBehalfTest {
         Reply found = region.anyone().get("/v1/audit/entries?actor=person-4711");
         assertThat(found.json().getJsonArray("items")).hasSize(1);
         assertThat(found.body()).contains("\"onBehalfOf\":\"person-4711\"", "\"id\":\"robot\"");
+        assertThat(region.anyone().get("/console/audit?actor=person-4711+by+robot").body())
+                .contains("<td>person-4711 by robot</td>");
         Reply address = region.as(TestRegion.ROBOT).with("Althing-On-Behalf-Of", "o@example.com")
                 .put("/v1/models/digits/tags/for", "{\"value\": \"y\"}");
         assertThat(address.status()).isEqualTo(422);
