@@ -256,6 +256,10 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         Promotion promotion = Promotion.of(state, rollout, now);
         String unproven = promotion.due().stream().filter(promotion.unproven()::contains).map(Region::value)
                 .collect(Collectors.joining(", "));
+        String unconfirmed = promotion.due().stream()
+                .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
+                        .filter(target -> !target.confirmed()).isPresent())
+                .map(Region::value).collect(Collectors.joining(", "));
         String regions = promotion.due().stream().filter(region -> StepGates
                 .next(state, rollout.id(), region, now)
                 .filter(wait -> Set.of(StepGates.PERSON, StepGates.WINDOW, StepGates.FROZEN).contains(wait.rule()))
@@ -264,6 +268,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 ? Optional.empty()
                 : Optional.of(new Need(rollout.model() + " " + rollout.version() + " waits in " + regions
                         + " until a person ends the pause"
+                        + (unconfirmed.isEmpty() ? "" : "; the step is not confirmed yet in " + unconfirmed)
                         + (unproven.isEmpty() ? "" : "; the analysis still lacks evidence in " + unproven),
                         "/console/rollouts/" + rollout.id()));
     }

@@ -355,6 +355,7 @@ class OverviewTest extends OverviewSetUp {
         RolloutId id = town.rollout(Town.V2);
         assertThat(needs()).isEmpty();
         town.advance(id, Town.AP);
+        assertThat(needs()).singleElement().asString().contains("the step is not confirmed yet in ap-south");
         town.confirmAll();
         assertThat(needs()).singleElement().asString().contains("the analysis still lacks evidence in ap-south");
         town.passed(id, Town.AP, true);
