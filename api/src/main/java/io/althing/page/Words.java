@@ -95,7 +95,9 @@ public final class Words {
         return actual.canary()
                 .map(canary -> actual.weightBasisPoints() == BasisPoints.FULL && actual.stable().isPresent()
                         ? canary + " (" + stable + " stays loaded)"
-                        : stable + " and " + canary + " at " + share(actual.weightBasisPoints()))
+                        : actual.weightBasisPoints() == 0
+                                ? stable + " (" + canary + " is loaded, and has no users)"
+                                : stable + " and " + canary + " at " + share(actual.weightBasisPoints()))
                 .orElse(stable);
     }
 
@@ -132,13 +134,21 @@ public final class Words {
     private static List<String> sentences(List<Event> events, Function<Event, Optional<String>> sentence,
             Function<Event, String> label) {
         List<String> lines = new ArrayList<>();
-        events.forEach(event -> sentence.apply(event)
+        events.stream().filter(event -> !mirrors(event, events)).forEach(event -> sentence.apply(event)
                 .map(words -> event instanceof Event.RollbackVoteSettled || event instanceof Event.OfNode
                         || event instanceof Event.TagSet
                                 ? words
                                 : unsaid(words, lines))
                 .ifPresent(words -> lines.add(label.apply(event) + words)));
         return lines;
+    }
+
+    /** The share of such a step is one of copies, as the sentence for its target says. */
+    private static boolean mirrors(Event event, List<Event> entry) {
+        return event instanceof Event.RegionAdvanced step && entry.stream()
+                .anyMatch(other -> other instanceof Event.TargetChanged target && target.region().equals(step.region())
+                        && target.canary().filter(share -> share.mirrored() && share.rollout().equals(step.rollout()))
+                                .isPresent());
     }
 
     /** The sentences for all events of an entry. Only a region whose traffic changes is rolled back, and an abort does not name the others. */

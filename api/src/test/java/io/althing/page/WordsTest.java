@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.PolicySet;
+import io.althing.registry.RegionPolicy.Step;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
@@ -46,6 +47,18 @@ class WordsTest {
     void a_version_without_users_is_not_said_to_serve() {
         assertThat(Words.of(reported(10_000))).contains("eu-west serves v2 (v1 stays loaded)");
         assertThat(Words.of(reported(9_500))).contains("eu-west serves v1 and v2 at 95 %");
+        assertThat(Words.of(reported(0))).contains("eu-west serves v1 (v2 is loaded, and has no users)");
+    }
+
+    @Test
+    void copies_of_requests_are_not_told_as_a_canary_with_users() {
+        Town town = Town.serving(
+                policy -> policy.withSteps(List.of(new Step.Mirror(1_000), new Step.SetWeight(10_000))),
+                global -> global);
+        town.advance(town.rollout(Town.V2), Town.AP);
+
+        assertThat(Words.ofEntry(town.last())).filteredOn(line -> line.contains("10 %")).singleElement().asString()
+                .contains("users get none of its answers");
     }
 
     private static Event reported(int share) {

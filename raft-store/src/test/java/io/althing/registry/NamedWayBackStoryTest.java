@@ -303,6 +303,17 @@ class NamedWayBackStoryTest {
     }
 
     @Test
+    void a_region_that_has_not_confirmed_copies_of_requests_is_not_said_to_serve_the_version() {
+        Town town = Town.serving(p -> p.withSteps(List.of(new Step.Mirror(5_000), new Step.SetWeight(10_000))),
+                global -> global);
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+
+        assertThat(StepGates.next(town.state(), id, Town.AP, town.agreed()).orElseThrow().detail())
+                .startsWith("ap-south has not confirmed yet that v2 gets copies of 50 %");
+    }
+
+    @Test
     void who_is_asked_to_promote_after_copies_of_requests_is_told_that_they_were_copies() {
         Town town = Town.serving(p -> p.withSteps(
                 List.of(new Step.Mirror(5_000), new Step.Pause(Optional.empty()), new Step.SetWeight(10_000))),

@@ -257,7 +257,10 @@ public final class StepGates {
 
     private static String silent(RegistryState state, RolloutSteps.Place place) {
         Rollout rollout = place.rollout();
-        return place.part().region() + " has not confirmed yet that it serves " + rollout.version() + " at "
+        boolean copies = FeatureLevel.agreed(state) >= FeatureLevel.PROVEN_UNWAIVED
+                && live(state, rollout, place.part()) < place.part().weightBasisPoints();
+        return place.part().region() + " has not confirmed yet that "
+                + (copies ? rollout.version() + " gets copies of " : "it serves " + rollout.version() + " at ")
                 + BasisPoints.percent(place.part().weightBasisPoints())
                 + (FeatureLevel.agreed(state) >= FeatureLevel.KEPT_TARGETS
                         && Rollbacks.hasFromEarlier(state, rollout, place.part().region())
