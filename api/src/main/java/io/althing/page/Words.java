@@ -243,11 +243,12 @@ public final class Words {
             case Event.PolicySetActivated e -> Optional.of("the regions agreed on their policies");
             case Event.CandidateRejected e -> Optional.of("policies not agreed on" + because(e.why()));
             case Event.RolloutRequested e ->
-                Optional.of("rollout of " + e.model() + " " + e.version() + " requested by " + e.requestedBy()
+                Optional.of("rollout of " + e.model() + " " + e.version() + " requested by "
+                        + People.of(e.requestedBy(), e.requesters())
                         + in(e.commit()) + (e.state() == Rollout.State.AWAITING_APPROVAL ? "; it needs approval" : "")
                         + (e.reason().isBlank() ? "" : "; reason: " + e.reason()));
             case Event.RolloutApproved e ->
-                Optional.of("approved by " + e.approval().by() + because(e.approval().comment()));
+                Optional.of("approved by " + People.approver(e.approval()) + because(e.approval().comment()));
             case Event.RolloutMoved e -> Optional.of("rollout " + of(e.state())
                     + (e.state() == Rollout.State.ROLLING_BACK || e.state() == Rollout.State.ROLLED_BACK
                             ? ofRollback(e.why())

@@ -2,6 +2,7 @@ package io.althing.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Actor;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.PolicySet;
@@ -137,6 +138,16 @@ class WordsTest {
         town.passed(rollout, Town.AP, true);
         assertThat(Words.of(town.last()))
                 .containsExactly("ap-south passed this step, and promotion needs no more evidence");
+    }
+
+    @Test
+    void the_history_names_the_person_for_whom_a_service_asked() {
+        Town town = Town.serving();
+        town.does(new Actor("ci", Actor.Kind.SERVICE, Optional.empty(), List.of(Actor.Role.OPERATOR), "token",
+                Optional.of("ada"), Optional.empty()),
+                new Command.RequestRollout(new RolloutId("01J00000000000000000000ADA"), Town.DIGITS, Town.V2, List.of(),
+                        ""));
+        assertThat(Words.of(town.last())).anyMatch(line -> line.contains("v2 requested by ada by ci"));
     }
 
     @Test
