@@ -63,7 +63,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         var preview = new Preview(state, layout.actor());
         String unnamed = served.isEmpty() && !preview.takesBack(model, present)
                 ? Preview.REFUSED + "no region is to serve this model."
-                        + (targets.isEmpty() || !named.isEmpty() ? "" : howToName(state, targets))
+                        + (targets.isEmpty() || !named.isEmpty() ? "" : howToName(state, model, targets))
                 : preview.rollback(model, Optional.empty(), present);
         Map<Optional<VersionId>, String> effects = new HashMap<>(Map.of(Optional.empty(), unnamed));
         Stream.of(served.stream(), targets.stream().flatMap(target -> Regions.lingering(state, target).stream()),
@@ -85,7 +85,11 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 !Segment.of(state, model).isEmpty(), served, effects, bases, preview.stop(model, present));
     }
 
-    private static String howToName(RegistryState state, List<ServingTarget> targets) {
+    private static String howToName(RegistryState state, ModelName model, List<ServingTarget> targets) {
+        // the targets of a deleted model stay under its name
+        if (state.range(Table.VERSIONS, model + "/", Optional.empty(), 1).isEmpty()) {
+            return "";
+        }
         return targets.stream().allMatch(target -> Regions.lingering(state, target).isEmpty())
                 ? " To name a version, press \"Quarantine\" beside it, unless it is quarantined already."
                 : " To name a version that a region may still serve, press \"Roll back\" beside it.";

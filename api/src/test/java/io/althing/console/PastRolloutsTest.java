@@ -33,10 +33,15 @@ class PastRolloutsTest {
         town.does(Town.ADMIN, new CatalogCommand.DeleteModel(Town.DIGITS, "retired"));
         town.does(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
         assertThat(overview(town).lanes()).isNotEmpty().flatMap(Overview.Lane::serving).isEmpty();
+        assertThat(Recall.of(town.state(), Town.DIGITS, layout()).words())
+                .endsWith("no region is to serve this model.");
+    }
+
+    private static PageLayout layout() {
+        return new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
     }
 
     private static Overview overview(Town town) {
-        var layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true, List.of());
-        return Overview.of(town.state(), Optional.empty(), layout, new PastRollouts());
+        return Overview.of(town.state(), Optional.empty(), layout(), new PastRollouts());
     }
 }
