@@ -262,7 +262,8 @@ class NamedWayBackStoryTest {
         town.advance(id, US);
         town.does(OPERATOR, town.rollback(Optional.of(V2), AP, US));
         assertThat(town.target(AP).words()).isEqualTo("v2");
-        assertThat(town.part(id, AP).why()).contains("ap-south served no other version");
+        assertThat(town.part(id, AP).why())
+                .contains("ap-south served no other version that never failed, so v2 stays.");
         assertThat(town.part(id, EU).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
     }
 
@@ -311,6 +312,18 @@ class NamedWayBackStoryTest {
 
         assertThat(StepGates.next(town.state(), id, Town.AP, town.agreed()).orElseThrow().detail())
                 .startsWith("ap-south has not confirmed yet that v2 gets copies of 50 %");
+    }
+
+    @Test
+    void a_region_that_has_not_confirmed_a_bandit_is_not_said_to_serve_its_ceiling() {
+        Town town = Town.serving(
+                p -> p.withSteps(List.of(new Step.Explore(500, 9_000, "accuracy"), new Step.SetWeight(10_000))),
+                global -> global);
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+
+        assertThat(StepGates.next(town.state(), id, Town.AP, town.agreed()).orElseThrow().detail())
+                .startsWith("ap-south has not confirmed yet that it serves v2 at up to 90 %");
     }
 
     @Test

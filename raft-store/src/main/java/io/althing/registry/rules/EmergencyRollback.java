@@ -347,7 +347,7 @@ final class EmergencyRollback {
                 || (!last && FeatureLevel.agreed(story.state()) < FeatureLevel.NAMED_WAY_BACK)) {
             return;
         }
-        String kept = why + "; " + Rollbacks.keeping(rollout, keep);
+        String kept = why + "; " + Rollbacks.keeping(story.state(), rollout, keep);
         if (last) {
             Rollbacks.closeRollbackVote(story.state(), rollout, why).ifPresent(story::add);
         }

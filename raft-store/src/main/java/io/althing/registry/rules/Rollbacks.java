@@ -119,9 +119,12 @@ final class Rollbacks {
     }
 
     /** Why regions keep the version of a rollout that people ended, and what to do. */
-    static String keeping(Rollout rollout, List<Region> stuck) {
-        return RolloutEnd.names(stuck) + " served no other version that never failed, and serves " + rollout.version()
-                + " on. To serve nothing there: " + StopServing.command(rollout.model(), stuck);
+    static String keeping(RegistryState state, Rollout rollout, List<Region> stuck) {
+        return RolloutEnd.names(stuck) + " served no other version that never failed, "
+                + (FeatureLevel.agreed(state) >= FeatureLevel.PROVEN_UNWAIVED
+                        ? "so " + rollout.version() + " stays"
+                        : "and serves " + rollout.version() + " on")
+                + ". To serve nothing there: " + StopServing.command(rollout.model(), stuck);
     }
 
     static boolean served(RegistryState state, Rollout rollout) {
@@ -148,7 +151,7 @@ final class Rollbacks {
         }
         Succession.withdraw(story, rollout, rollout.scope(), why);
         story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED,
-                (stuck.isEmpty() ? whole : whole + "; " + keeping(rollout, stuck))
+                (stuck.isEmpty() ? whole : whole + "; " + keeping(context.state(), rollout, stuck))
                         + earlier(context.in(story.state()), rollout, stuck) + waiting(story.state(), rollout)));
         return story.accepted();
     }
@@ -178,7 +181,7 @@ final class Rollbacks {
                         || (after.follows(FeatureLevel.KEPT_TARGETS) && hasFromEarlier(after.state(), rollout, region)))
                 .toList();
         List<Region> inside = kept.stream().filter(region -> !outside.contains(region)).toList();
-        String stay = inside.isEmpty() ? "" : "; " + keeping(rollout, inside);
+        String stay = inside.isEmpty() ? "" : "; " + keeping(after.state(), rollout, inside);
         if (after.follows(FeatureLevel.QUEUED_BESIDE_FREEZE)) {
             return stay
                     + brought(rollout, outside,
@@ -327,7 +330,7 @@ final class Rollbacks {
                 .toList();
         return kept.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.LATE_HARM
                 ? why
-                : why + "; " + keeping(rollout, kept);
+                : why + "; " + keeping(state, rollout, kept);
     }
 
     /** The model's rollout whose version may still be taken back without ending anything else. */

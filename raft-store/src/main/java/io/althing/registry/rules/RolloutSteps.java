@@ -33,7 +33,11 @@ final class RolloutSteps {
     private RolloutSteps() {}
 
     /** A rollout and its part in one region. */
-    record Place(Rollout rollout, RegionRollout part, RegionPolicy policy) {}
+    record Place(Rollout rollout, RegionRollout part, RegionPolicy policy) {
+        boolean explores() {
+            return part.step() >= 0 && policy.steps().get(part.step()) instanceof RegionPolicy.Step.Explore;
+        }
+    }
 
     static Optional<Place> place(RegistryState state, RolloutId id, Region region) {
         return state.get(Table.ROLLOUTS, id.value())

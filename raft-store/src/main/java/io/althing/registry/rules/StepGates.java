@@ -257,11 +257,11 @@ public final class StepGates {
 
     private static String silent(RegistryState state, RolloutSteps.Place place) {
         Rollout rollout = place.rollout();
-        boolean copies = FeatureLevel.agreed(state) >= FeatureLevel.PROVEN_UNWAIVED
-                && live(state, rollout, place.part()) < place.part().weightBasisPoints();
+        boolean exact = FeatureLevel.agreed(state) >= FeatureLevel.PROVEN_UNWAIVED;
+        boolean copies = exact && live(state, rollout, place.part()) < place.part().weightBasisPoints();
         return place.part().region() + " has not confirmed yet that "
                 + (copies ? rollout.version() + " gets copies of " : "it serves " + rollout.version() + " at ")
-                + BasisPoints.percent(place.part().weightBasisPoints())
+                + (exact && place.explores() ? "up to " : "") + BasisPoints.percent(place.part().weightBasisPoints())
                 + (FeatureLevel.agreed(state) >= FeatureLevel.KEPT_TARGETS
                         && Rollbacks.hasFromEarlier(state, rollout, place.part().region())
                                 ? "; that was its stable version before this rollout"
@@ -325,8 +325,7 @@ public final class StepGates {
         RegionRollout part = place.part();
         boolean copies = FeatureLevel.agreed(state) >= FeatureLevel.NAMED_WAY_BACK
                 && live(state, place.rollout(), part) < part.weightBasisPoints();
-        boolean ceiling = FeatureLevel.agreed(state) >= FeatureLevel.SETTLED_QUESTIONS && part.step() >= 0
-                && place.policy().steps().get(part.step()) instanceof RegionPolicy.Step.Explore;
+        boolean ceiling = FeatureLevel.agreed(state) >= FeatureLevel.SETTLED_QUESTIONS && place.explores();
         String at = part.region() + (copies ? " with copies of " : ceiling ? " at up to " : " at ")
                 + BasisPoints.percent(part.weightBasisPoints());
         boolean person = Policies.waitsForPerson(place.policy(), part.step()) && part.lifted() < part.step();
