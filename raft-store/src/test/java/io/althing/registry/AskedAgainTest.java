@@ -6,6 +6,8 @@ import io.althing.registry.rules.Questions;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A person's word at one step does not leave a later step waiting without a question. */
 class AskedAgainTest {
@@ -81,9 +83,10 @@ class AskedAgainTest {
         assertThat(Questions.waivable(town.state(), town.rollout(id), Town.NOON)).containsExactly(Town.AP);
     }
 
-    @Test
-    void a_waiver_for_a_quiet_region_spares_one_that_has_had_its_result() {
-        Town town = Town.serving();
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_waiver_for_a_quiet_region_spares_one_that_has_had_its_result(boolean needsProof) {
+        Town town = needsProof ? Town.serving() : Town.serving(Papers::withoutProof, global -> global);
         RolloutId id = town.rollout(Town.V2, Town.AP, Town.US);
         town.advance(id, Town.AP);
         town.advance(id, Town.US);
@@ -94,7 +97,7 @@ class AskedAgainTest {
                     new Command.ReportFinding(id, region, Finding.INCONCLUSIVE, "few", Town.signed(region)));
             town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
         }
-        town.passed(id, Town.US, true);
+        town.passed(id, Town.US, needsProof);
         town.advance(id, Town.US);
         town.confirmAll();
 

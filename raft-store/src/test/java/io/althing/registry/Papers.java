@@ -55,6 +55,19 @@ public final class Papers {
                 p.gates(), p.rollback(), p.partition(), p.accepts());
     }
 
+    /** The same policy where no metric has a {@code promoteWithin}. */
+    static RegionPolicy withoutProof(RegionPolicy p) {
+        RegionPolicy.Analysis a = p.analysis();
+        List<MetricRule> metrics = a.metrics().stream()
+                .map(m -> new MetricRule(m.name(), m.kind(), m.quantile(), m.bad(),
+                        m.rollbackBeyond(), Optional.empty(), m.slo(), m.share(), m.labelWindowMillis(), m.mode()))
+                .toList();
+        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(),
+                new RegionPolicy.Analysis(a.intervalMillis(), a.minSampleSize(), a.maxDurationMillis(),
+                        a.alphaRollback(), a.alphaPromote(), a.onInconclusive(), a.onNoData(), metrics),
+                p.gates(), p.rollback(), p.partition(), p.accepts());
+    }
+
     /** The same policy with one reaction to one finding. */
     static RegionPolicy reacting(RegionPolicy p, Finding finding, RegionPolicy.Reaction reaction) {
         return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(), p.analysis(), p.gates(), p.rollback(),

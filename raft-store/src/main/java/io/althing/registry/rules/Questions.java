@@ -101,13 +101,15 @@ public final class Questions {
         List<RolloutSteps.Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
         return asking.isEmpty()
                 && (FeatureLevel.agreed(state) < FeatureLevel.QUESTIONS || RolloutSteps.pausedByPersonAlone(rollout))
-                        ? places.stream().filter(place -> !proven(state, place.part())).toList()
+                        ? places.stream().filter(place -> !proven(state, place)).toList()
                         : asking;
     }
 
     /** Whether the region has had its result since it asked, and has taken a step on it. */
-    private static boolean proven(RegistryState state, RegionRollout part) {
-        return FeatureLevel.agreed(state) >= FeatureLevel.PROVEN_UNWAIVED && part.promotable() && !part.excused()
+    private static boolean proven(RegistryState state, RolloutSteps.Place place) {
+        RegionRollout part = place.part();
+        return FeatureLevel.agreed(state) >= FeatureLevel.PROVEN_UNWAIVED && !part.excused()
+                && (part.promotable() || (part.lastCheck() > 0 && !place.needsProof()))
                 && of(state, part).filter(question -> question.step() < part.step()).isPresent();
     }
 

@@ -7,6 +7,7 @@ import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Outcome;
+import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
@@ -36,6 +37,12 @@ final class RolloutSteps {
     record Place(Rollout rollout, RegionRollout part, RegionPolicy policy) {
         boolean explores() {
             return part.step() >= 0 && policy.steps().get(part.step()) instanceof RegionPolicy.Step.Explore;
+        }
+
+        /** If not, a passed step is a result. */
+        boolean needsProof() {
+            return policy.analysis().metrics().stream()
+                    .anyMatch(m -> m.mode() != MetricRule.Mode.DRY_RUN && m.promoteWithin().isPresent());
         }
     }
 

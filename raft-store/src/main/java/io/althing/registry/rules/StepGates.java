@@ -358,8 +358,7 @@ public final class StepGates {
 
     private static boolean lacksProof(RolloutSteps.Place place) {
         return Policies.weightAt(place.policy(), nextStep(place)) == BasisPoints.FULL && !place.part().promotable()
-                && place.policy().analysis().metrics().stream()
-                        .anyMatch(m -> m.mode() != MetricRule.Mode.DRY_RUN && m.promoteWithin().isPresent());
+                && place.needsProof();
     }
 
     /** Where the barrier is lockstep, the region with the least traffic goes first. */
