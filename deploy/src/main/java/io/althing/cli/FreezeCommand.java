@@ -102,7 +102,13 @@ final class FreezeCommand implements Callable<Integer> {
 
     private static boolean overlap(JsonNode names, JsonNode others) {
         return names.isEmpty() || others.isEmpty()
-                || names.valueStream().anyMatch(others.valueStream().toList()::contains);
+                || names.valueStream().map(JsonNode::asText).anyMatch(name -> others.valueStream()
+                        .map(JsonNode::asText).anyMatch(other -> covers(name, other) || covers(other, name)));
+    }
+
+    /** A name also stands for its segments, whose names follow it after a dot. */
+    private static boolean covers(String name, String other) {
+        return name.equals(other) || other.startsWith(name.endsWith("*") ? name.replace("*", "") : name + ".");
     }
 
     /** An empty list, as from variables that are not set, would mean all. */

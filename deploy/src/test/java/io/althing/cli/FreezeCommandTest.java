@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FreezeCommandTest {
     private static final String ID = "01JAAAAAAAAAAAAAAAAAAAAA01";
@@ -222,14 +222,15 @@ class FreezeCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"models", "regions"})
-    void a_freeze_says_nothing_of_one_that_holds_something_else(String field) {
+    @CsvSource({"models,one,one", "regions,one,one", "models,one,o*", "models,one,*", "models,o*,one", "models,o*,on*",
+            "models,one,one.vip", "models,one.vip,one"})
+    void a_freeze_says_nothing_of_one_that_holds_something_else(String field, String own, String overlapping) {
         BiFunction<String, String, String> freeze = (id, name) -> """
                 {"id": "%s", "%s": ["%s"], "until": "2031-01-06T08:00:00Z", "by": "olga", "reason": "sale"}"""
                 .formatted(id, field, name);
-        region.answer("POST /v1/freezes", 201, freeze.apply(ID, "one")).answer(
+        region.answer("POST /v1/freezes", 201, freeze.apply(ID, own)).answer(
                 "GET /v1/freezes?consistency=linearizable", 200,
-                list(freeze.apply(ID, "one"), freeze.apply("SAME", "one"), freeze.apply("OTHER", "two")));
+                list(freeze.apply(ID, own), freeze.apply("SAME", overlapping), freeze.apply("OTHER", "two")));
         assertThat(run("freeze", "--until=3d", "--reason=sale")).isZero();
         assertThat(told.toString()).contains("does not replace freeze SAME").doesNotContain("OTHER");
     }
