@@ -535,7 +535,12 @@ function select(text, line) {
   const start = lines.slice(0, line - 1).reduce((sum, each) => sum + each.length + 1, 0);
   text.focus();
   text.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
-  text.scrollTop = (line - 3) * text.scrollHeight / Math.max(lines.length, text.rows);
+  // lines wrap, so a flat copy measures those above
+  const above = Object.assign(text.cloneNode(), {value: lines.slice(0, line - 1).join('\n')});
+  above.style.height = '0';
+  text.after(above);
+  text.scrollTop = above.scrollHeight - text.clientHeight / 4;
+  above.remove();
 }
 
 function showCheck({faults, warnings, changes}, text) {
