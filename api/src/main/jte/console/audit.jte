@@ -11,7 +11,7 @@
 @if(!page.search().text("action").isEmpty())<p class="note">An action is the command that was sent, and several commands can have the same effect: MLflow's clients register a version with add-version. To find every entry with an effect, search by event, such as version-registered.</p>@endif
 <section>@if(page.entries().isEmpty() && page.next().isPresent())<p class="empty">None among the entries searched so far.</p>
 @elseif(page.entries().isEmpty() && page.search().from().isPresent())<p class="empty">No older entry matches.</p>
-@elseif(page.entries().isEmpty() && !page.search().wanted().isEmpty())<p class="empty">No entry matches.@if(page.typed()) Each field takes a whole name, not a part of it. An entry keeps the names of its time, also after a rename.@endif</p>@else
+@elseif(page.entries().isEmpty() && !page.search().wanted().isEmpty())<p class="empty">No entry matches.@if(page.typed()) Each field takes a whole name, not a part of it. An entry keeps the names of its time, also after a rename.@endif@if(!page.search().text("actor").isEmpty()) Give an actor's name with its capitals: the pages of rollouts show people in lower case.@endif</p>@else
 @template.console.story(entries = page.entries())@endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">Older entries</a></p>@endif</section>
 `)

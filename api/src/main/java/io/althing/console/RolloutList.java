@@ -8,6 +8,7 @@ import io.althing.catalog.Period;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.http.ProblemException;
 import io.althing.http.Problems;
+import io.althing.page.People;
 import io.althing.page.Words;
 import io.althing.registry.Event;
 import io.althing.registry.Model;
@@ -182,7 +183,7 @@ public record RolloutList(PageLayout layout, Search search, List<String> regions
 
     private boolean fits(RegistryState state, Rollout rollout) {
         return search.finds("q", rollout.model().value(), rollout.model().title(state).orElse(""),
-                rollout.version().value(), inId(rollout), rollout.requestedBy(), String.join(" ", rollout.requesters()),
+                rollout.version().value(), inId(rollout), People.requester(rollout),
                 rollout.reason(), rollout.why(),
                 causes(state, rollout), search.get("q").flatMap(text -> quarantine(state, rollout)).orElse(""))
                 && search.get("version").stream().allMatch(rollout.version().value()::equals)

@@ -42,6 +42,7 @@ class OnBehalfTest {
         assertThat(found.body()).contains("\"onBehalfOf\":\"person-4711\"", "\"id\":\"robot\"");
         assertThat(region.anyone().get("/console/audit?actor=person-4711+by+robot").body())
                 .contains("<td>person-4711 by robot</td>");
+        assertThat(region.anyone().get("/console/audit?actor=Person-4711").body()).contains("with its capitals");
         Reply address = region.as(TestRegion.ROBOT).with("Althing-On-Behalf-Of", "o@example.com")
                 .put("/v1/models/digits/tags/for", "{\"value\": \"y\"}");
         assertThat(address.status()).isEqualTo(422);
