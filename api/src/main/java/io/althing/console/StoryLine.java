@@ -68,6 +68,8 @@ public record StoryLine(Happened entry, List<Link> links) {
         long versions = entry.events().stream().flatMap(event -> switch (event) {
             case Event.ModelRolledBack e -> Stream.of(new VersionRef(e.model(), e.version()));
             case Event.RolloutRequested e -> Stream.of(new VersionRef(e.model(), e.version()));
+            case Event.ActualReported e ->
+                e.actual().stable().stream().map(stable -> new VersionRef(e.model(), stable));
             default -> subject.apply(event).stream();
         }).distinct().count();
         return versions > 1 || models.size() > 1 || ofRegion(entry) ? Happened.of(entry, subject) : Happened.of(entry);

@@ -172,7 +172,11 @@ public final class Words {
                             && subject.apply(left).stream().allMatch(own -> own.model().equals(target.model())))
                     && events.stream().noneMatch(other -> other instanceof Event.ServingStopped stop
                             && stop.regions().contains(left.region()));
-            return (moved || left.gradual() || left.watching()
+            boolean ofOther = subject.apply(left).filter(own -> events.stream()
+                    .anyMatch(other -> other instanceof Event.ModelRolledBack back && back.model().equals(own.model())
+                            && !back.version().equals(own.version())))
+                    .isPresent();
+            return ((moved && !ofOther) || left.gradual() || left.watching()
                     ? of(event)
                     : Optional.of(left.region() + " leaves the rollout" + ofRollback(left.why())))
                     .filter(words -> (moved || !abort) && said.add(label.apply(event) + words));

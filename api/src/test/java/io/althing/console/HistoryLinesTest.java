@@ -34,14 +34,37 @@ class HistoryLinesTest {
         Town town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)), global -> global);
         town.live(Town.V2);
         town.rollout(Town.V3);
-        Sha256 none = Sha256.of("");
-        var entry = new LogEntry(0,
-                new AuditEntryCodec.Entry(new Applied(0, Town.NOON, Town.NOON), "", Town.OPERATOR, "",
-                        town.last(), List.of(), none, none));
 
-        assertThat(StoryLine.words(entry, Set.of("digits"), id -> Optional.of(
-                new RolloutSubjects.Subject("digits", town.rollout(new RolloutId(id)).version().value()))).what())
-                .contains("digits v2: us-east promoted");
+        assertThat(lastLine(town)).contains("digits v2: us-east promoted");
+    }
+
+    private static List<String> lastLine(Town town) {
+        Sha256 none = Sha256.of("");
+        var entry = new LogEntry(0, new AuditEntryCodec.Entry(new Applied(0, Town.NOON, Town.NOON), "", Town.OPERATOR,
+                "", town.last(), List.of(), none, none));
+        return StoryLine.words(entry, Set.of("digits"), id -> Optional.of(
+                new RolloutSubjects.Subject("digits", town.rollout(new RolloutId(id)).version().value()))).what();
+    }
+
+    @Test
+    void the_confirmation_of_a_rollback_names_the_version_that_was_rolled_back() {
+        Town town = Town.serving();
+        town.advance(town.rollout(Town.V2), Town.AP);
+        town.confirmAll();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        town.confirmAll();
+
+        assertThat(lastLine(town)).anyMatch(sentence -> sentence.startsWith("digits v2: rollout rolled back"));
+    }
+
+    @Test
+    void a_region_is_not_said_to_roll_back_a_version_that_it_never_had() {
+        Town town = Town.serving();
+        town.live(Town.V2);
+        town.advance(town.rollout(Town.V3), Town.AP);
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.EU));
+
+        assertThat(lastLine(town)).anyMatch(sentence -> sentence.startsWith("digits v3: eu-west leaves the rollout"));
     }
 
     @Test
