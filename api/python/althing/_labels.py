@@ -29,6 +29,8 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
             item["values"] = item["values"].to_dict()
     if any(item["model"] != model for item in items):
         raise InvalidInput(f"a label names another model than {model}; drop the column or key 'model'")
+    if any("requestId" in item and "unit" in item for item in items):
+        raise InvalidInput("a label has both a requestId and a unit; drop the column, level or key 'unit'")
     body = _values.encode({"labels": items})
     if len(body) > _LARGEST:
         raise InvalidInput("these labels take more than the 16 MiB that an agent takes; send fewer at a time")
@@ -80,12 +82,17 @@ def _items(labels: Any) -> list[dict[str, Any]]:
     labels = _values.bare(labels)
     index = getattr(labels, "index", None)
     index_name = getattr(index, "name", None)
-    levels = [name for name in getattr(index, "names", None) or [index_name] if name in ("requestId", "unit")]
+    names = getattr(index, "names", None) or [index_name]
+    levels = [name for name in names if name in ("requestId", "unit")]
     if hasattr(labels, "to_dicts"):
         return list(labels.to_dicts())
     if hasattr(labels, "columns") and hasattr(labels, "to_dict"):
         missing = [] if "requestId" in labels.columns else [name for name in levels if name not in labels.columns]
-        return list((labels.reset_index(missing) if missing else labels).to_dict("records"))
+        kept = missing + (["model"] if "model" in names and "model" not in labels.columns else [])
+        rows = list((labels.reset_index(kept) if kept else labels).to_dict("records"))
+        if missing and len(kept) < len(names) and len({tuple(row[name] for name in kept) for row in rows}) < len(rows):
+            raise InvalidInput(f"several rows of the index {list(names)} have the same {missing[0]}; give one label for each")
+        return rows
     if levels and getattr(index, "nlevels", 1) > 1:
         return _items(labels.to_frame("label"))
     if hasattr(labels, "items"):

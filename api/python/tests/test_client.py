@@ -278,6 +278,14 @@ class ClientTest(unittest.TestCase):
         for labels in (table, series):
             self.assertEqual([{"requestId": 1, "label": 1}], _labels._items(labels))
 
+    def test_labels_that_only_another_level_of_the_index_tells_apart_are_refused(self):
+        table = SimpleNamespace(index=SimpleNamespace(names=["unit", "day"]), columns=["label"], to_dict=None)
+        table.reset_index = lambda levels: SimpleNamespace(to_dict=lambda form: [dict.fromkeys([*levels, "label"], 1)] * 2)
+        with self.assertRaisesRegex(althing.InvalidInput, "same unit"):
+            _labels._items(table)
+        table.index.names = ["model", "requestId"]
+        self.assertIn("model", _labels._items(table)[0])
+
     def test_a_table_of_integers_and_floats_keeps_large_ids(self):
         row = [2**62 + 1, 3.0]
         table = SimpleNamespace(dtypes=[SimpleNamespace(kind="i"), SimpleNamespace(kind="f")])
