@@ -120,6 +120,13 @@ final class VersionCommands {
                     lineage.warnings()).flatMap(each -> each);
         }
 
+        private void needNames(String option) {
+            if (command.findOption(option).originalStringValues().stream()
+                    .anyMatch(pair -> pair.strip().startsWith("="))) {
+                throw UserError.usage(option + " has a value without a name; write NAME=VALUE");
+            }
+        }
+
         private Stream<String> repeated(String option) {
             List<String> names = command.findOption(option).originalStringValues().stream().distinct()
                     .map(pair -> pair.split("=", 2)[0]).toList();
@@ -174,6 +181,7 @@ final class VersionCommands {
         if (timeout.filter(seconds -> !waits || seconds < 0).isPresent()) {
             throw UserError.usage("--timeout needs --wait, and 0 or more seconds");
         }
+        Stream.of("--metric", "--parameter").forEach(about::needNames);
         SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
         if (!about.tried()) {
             files.values().forEach(part -> RegisteredModel.warnOfPointer(part.file(), cluster::progress));

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.canary.ReferenceProfile;
 import io.althing.canary.ReferenceSketch;
 import io.althing.client.ArtifactFile;
+import io.althing.client.ExitCode;
 import io.althing.client.Tokens;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.ReferenceBlob;
@@ -53,6 +54,10 @@ class RegisterTest {
             }
             region.answer("POST /v1/models/m/versions", 201, "{\"model\":\"m\",\"version\":\"v1\"}");
 
+            for (String option : List.of("--metric", "--parameter")) {
+                assertThat(register(region, model, option, "=3")).isEqualTo(ExitCode.USAGE);
+                assertThat(told.toString()).contains(option + " has a value without a name");
+            }
             assertThat(register(region, model, "--metric=auc=0.9,f1=0.8", "--metric=loss=1", "--metric=loss=",
                     "--metric=recall=1e-3",
                     "--parameter=lr=0.1,depth=3", "--parameter=tree=Tree(a=1, b=2)")).as(told.toString()).isZero();
