@@ -110,6 +110,29 @@ class AskedAgainTest {
     }
 
     @Test
+    void a_waiver_for_a_quiet_region_keeps_no_version_that_fails_in_anothers_monitoring() {
+        Town town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)), global -> global);
+        RolloutId id = town.rollout(Town.V2, Town.AP, Town.US);
+        town.advance(id, Town.US);
+        town.advance(id, Town.AP);
+        town.confirmAll();
+        while (town.part(id, Town.AP).phase() == RegionRollout.Phase.CANARY) {
+            town.climb(id, Town.AP, 1);
+            town.confirmAll();
+        }
+        for (Region region : List.of(Town.AP, Town.US)) {
+            town.does(Town.agent(region),
+                    new Command.ReportFinding(id, region, Finding.INCONCLUSIVE, "few", Town.signed(region)));
+            town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        }
+        assertThat(town.part(id, Town.AP).phase()).isEqualTo(RegionRollout.Phase.MONITORING);
+
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, "us-east has too few users"));
+
+        assertThat(Questions.waivable(town.state(), town.rollout(id), Town.NOON)).containsExactly(Town.US);
+    }
+
+    @Test
     void the_answer_to_an_undecided_vote_is_not_for_a_region_that_measures() {
         Town town = Town.serving();
         RolloutId id = town.rollout(Town.V2);

@@ -101,8 +101,15 @@ public final class Questions {
         List<RolloutSteps.Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
         return asking.isEmpty()
                 && (FeatureLevel.agreed(state) < FeatureLevel.QUESTIONS || RolloutSteps.pausedByPersonAlone(rollout))
-                        ? places.stream().filter(place -> !proven(state, place)).toList()
+                        ? places.stream()
+                                .filter(place -> !proven(state, place) && !failsInMonitoring(state, place.part()))
+                                .toList()
                         : asking;
+    }
+
+    /** A waiver would make the failing version the stable one, so it has to answer that region's own question. */
+    private static boolean failsInMonitoring(RegistryState state, RegionRollout part) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.PROVEN_UNWAIVED && inMonitoring(state, part);
     }
 
     /** Whether the region has had its result since it asked, and has taken a step on it. */
