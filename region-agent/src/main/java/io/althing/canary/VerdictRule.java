@@ -72,7 +72,7 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                             + missing(open, enough));
         }
         if (now.silent()) {
-            return new Verdict.NoData("no observation of the canary in this check");
+            return new Verdict.NoData("no new user of the canary was counted in this check");
         }
         return new Verdict.Continue(missing(open, enough));
     }
