@@ -4,11 +4,13 @@ from __future__ import annotations
 
 import hashlib
 import io
+import math
 import mmap
 import os
+import warnings
 from collections.abc import Iterator, Mapping
 from pathlib import Path
-from typing import BinaryIO
+from typing import Any, BinaryIO
 
 from . import _onnx
 from ._errors import InvalidInput
@@ -16,6 +18,7 @@ from ._records import Json
 
 _LARGEST = 4 << 30
 _BLOCK = 1 << 18
+_POINTER = b"version https://git-lfs"
 
 
 class File:
@@ -57,11 +60,23 @@ class File:
 def of_model(source: object, format: str, schema: Json | None) -> tuple[list[File], Json]:
     """The model's files, and the given schema or else the one that its file declares."""
     content = _content(source)
+    for each in _tensors(schema):
+        if isinstance(each.get("shape"), (list, tuple)) and None in each["shape"]:
+            raise InvalidInput(f"'{each.get('name')}' needs a shape of whole numbers; write -1 for any length")
+        if isinstance(each.get("fill"), float) and math.isnan(each["fill"]):
+            raise InvalidInput(f"'{each.get('name')}' has a fill that JSON cannot hold; write it as the text \"NaN\"")
     name = content.name if isinstance(content, Path) else "model"
     if format.lower() != "onnx":
         if schema is None:
             raise InvalidInput(f"a {format} file does not say what it reads and writes; give schema=")
-        return [File(name, format, content)], schema
+        # a served version may have such a schema, and its successor needs the same
+        for fault in _faults(schema):
+            warnings.warn(fault, stacklevel=3)
+        file = File(name, format, content)
+        with file.open() as stream:
+            if stream.read(len(_POINTER)) == _POINTER:
+                warnings.warn(f"{name} is a Git LFS pointer, not the model; run `git lfs pull`", stacklevel=3)
+        return [file], schema
     model = File(name if name.endswith(".onnx") else "model.onnx", format, content)
     try:
         weights, schema = _read(content, schema)
@@ -115,13 +130,25 @@ def _content(source: object) -> Path | bytes:
 
 def _described(data: _onnx.Buffer, schema: Json | None) -> tuple[list[str], Json]:
     model = _onnx.Model(data)
-    for each in [*(schema or {}).get("inputs", []), *(schema or {}).get("outputs", [])]:
-        if isinstance(each, Mapping) and each.get("datatype") not in ("BF16", *_onnx.DATATYPES.values()):
-            known = ", ".join(_onnx.DATATYPES.values())
-            raise InvalidInput(f"'{each.get('name')}' has the datatype {each.get('datatype')!r}; write one of {known}")
-        if isinstance(each, Mapping) and None in each.get("shape", [None]):
-            raise InvalidInput(f"'{each.get('name')}' needs a shape of whole numbers; write -1 for any length")
+    if faults := list(_faults(schema)):
+        raise InvalidInput(faults[0])
     return model.weight_files(), schema or model.schema()
+
+
+def _tensors(schema: Json | None, sides: tuple[str, ...] = ("inputs", "outputs")) -> list[Mapping[str, Any]]:
+    return [each for side in sides for each in (schema or {}).get(side, []) if isinstance(each, Mapping)]
+
+
+def _faults(schema: Json | None) -> Iterator[str]:
+    for side in ("inputs", "outputs"):
+        names = [each.get("name") for each in _tensors(schema, (side,))]
+        yield from (f"the schema's {side} have '{name}' twice" for name in dict.fromkeys(names) if names.count(name) > 1)
+    for each in _tensors(schema):
+        if each.get("datatype") not in ("BF16", *_onnx.DATATYPES.values()):
+            known = ", ".join(_onnx.DATATYPES.values())
+            yield f"'{each.get('name')}' has the datatype {each.get('datatype')!r}; write one of {known}"
+        if each.get("shape") is None:
+            yield f"'{each.get('name')}' needs a shape of whole numbers; write -1 for any length"
 
 
 def _beside(model: Path | bytes, name: str) -> Path:

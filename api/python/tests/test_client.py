@@ -286,6 +286,17 @@ class ClientTest(unittest.TestCase):
         table.index.names = ["model", "requestId"]
         self.assertIn("model", _labels._items(table)[0])
 
+    def test_the_schema_of_a_file_for_another_server_is_checked(self):
+        good = {"name": "x", "datatype": "FP32", "shape": [-1, 4]}
+        for inputs, words in (([{**good, "datatype": "float32"}], "FP32"), ([good, good], "twice"), ([{**good, "shape": None}], "shape")):
+            with self.assertWarnsRegex(UserWarning, words):
+                _files.of_model(b"weights", "keras", {"inputs": inputs, "outputs": [good]})
+        for wrong, words in (({"shape": (None, 4)}, "write -1"), ({"fill": float("nan")}, '"NaN"')):
+            with self.assertRaisesRegex(althing.InvalidInput, words):
+                _files.of_model(b"weights", "keras", {"inputs": [{**good, **wrong}], "outputs": [good]})
+        with self.assertWarnsRegex(UserWarning, "git lfs pull"):
+            _files.of_model(b"version https://git-lfs.github.com/spec/v1", "keras", {"inputs": [good], "outputs": [good]})
+
     def test_a_table_of_integers_and_floats_keeps_large_ids(self):
         row = [2**62 + 1, 3.0]
         table = SimpleNamespace(dtypes=[SimpleNamespace(kind="i"), SimpleNamespace(kind="f")])
