@@ -159,7 +159,9 @@ final class UnfreezeCommand implements Callable<Integer> {
             throw UserError.usage("there are " + all.size() + " freezes; name one, as in `althing unfreeze ID`:\n"
                     + all.stream().map(FreezeCommand::line).collect(Collectors.joining("\n")));
         }
-        throw UserError.usage(theirs.size() + " freezes hold " + String.join(", ", models) + "; lift one at a time:\n"
+        String held = IntStream.range(0, models.size()).filter(i -> theirs.stream().anyMatch(wanted.get(i)))
+                .mapToObj(models::get).collect(Collectors.joining(", "));
+        throw UserError.usage(theirs.size() + " freezes hold " + held + "; lift one at a time:\n"
                 + theirs.stream()
                         .map(freeze -> FreezeCommand.line(freeze) + "\n  althing unfreeze " + Views.text(freeze, "id")
                                 + " --models '"
