@@ -74,7 +74,9 @@ function replace(fresh) {
   const subject = details => details.id || details.closest('tr, section').querySelector('b, h2').firstChild.textContent;
   const opened = [...content.querySelectorAll('details[open]')].map(subject);
   for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(subject(details));
-  const typed = new Map([...content.querySelectorAll('input, select')].map(input => [input.name, input.value]));
+  const changed = input => input.options ? !input.selectedOptions[0]?.defaultSelected : input.value !== input.defaultValue;
+  const typed = new Map([...fresh.querySelectorAll('input, select'), ...[...content.querySelectorAll('input, select')].filter(changed)]
+    .map(input => [input.name, input.value]));
   const focused = document.activeElement;
   const {top} = focused.getBoundingClientRect();
   patch(content, fresh);
@@ -380,8 +382,12 @@ async function unseenRegions({dataset: {post, body, required, seen}}) {
   // the node refuses another revision and an ended sign-in by itself
   if (page && !page.querySelector(`[data-seen="${seen}"]`)) return undefined;
   const same = `[data-post="${post}"][data-body="${CSS.escape(body)}"]${required === undefined ? ':not([data-required])' : '[data-required]'}`;
-  const now = page?.querySelector(same)?.dataset.what ?? `${page ? 'this button is no longer offered' : 'the node does not answer'}, so other regions may go on than were named.`;
-  return [now, `By now: ${now}`].includes(dialog.querySelector('#ask-what').textContent) ? undefined : `By now: ${now}`;
+  const now = page?.querySelector(same)?.dataset.what;
+  const shown = dialog.querySelector('#ask-what').textContent;
+  const [told] = shown.split(' But by now ');
+  if (now !== undefined) return [now, `By now: ${now}`].includes(told) ? undefined : `By now: ${now}`;
+  const doubt = `${told} But by now ${page ? 'this button is no longer offered' : 'the node does not answer'}, so other regions may go on than were named.`;
+  return shown === doubt ? undefined : doubt;
 }
 
 // The version may have failed again since the page was made.

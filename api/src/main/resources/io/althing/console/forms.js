@@ -539,8 +539,11 @@ function select(text, line) {
   const above = Object.assign(text.cloneNode(), {value: lines.slice(0, line - 1).join('\n')});
   above.style.height = '0';
   text.after(above);
-  text.scrollTop = above.scrollHeight - text.clientHeight / 4;
+  const depth = above.scrollHeight;
   above.remove();
+  text.scrollTop = depth - text.clientHeight / 4;
+  const top = text.getBoundingClientRect().top + depth - text.scrollTop;
+  if (top < 20 || top > innerHeight - 40) scrollBy(0, top - innerHeight / 3);
 }
 
 function showCheck({faults, warnings, changes}, text) {

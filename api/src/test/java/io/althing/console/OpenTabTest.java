@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Anonymous;
 import io.althing.http.Settings;
+import io.althing.registry.Command;
 import io.althing.registry.Town;
+import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +60,22 @@ class OpenTabTest {
                 "document.querySelector('summary').focus(); document.querySelector('#content').append('outdated')");
         browser.await("!document.querySelector('#content').textContent.endsWith('outdated')");
         assertThat(browser.value("document.activeElement.tagName").asText()).isEqualTo("SUMMARY");
+    }
+
+    @Test
+    void a_new_version_is_offered_for_comparison_and_the_readers_own_choice_stays() throws Exception {
+        region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
+        Stream.of(Town.V1, Town.V2).forEach(version -> Moves.register(region, version));
+        signInTo("/console/models/digits");
+        String pair = "['a', 'b'].map(name => document.querySelector(`[name=${name}]`).value).join()";
+
+        Moves.register(region, Town.V3);
+        browser.await(pair + " === 'v2,v3'");
+        browser.value("document.querySelector('[name=a]').value = 'v1'");
+        Moves.register(region, new VersionId("v4"));
+
+        browser.await("document.querySelector('[name=b]').value === 'v4'");
+        assertThat(browser.value(pair).asText()).isEqualTo("v1,v4");
     }
 
     @Test
