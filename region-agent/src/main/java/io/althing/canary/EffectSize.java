@@ -46,7 +46,11 @@ final class EffectSize {
         double equal = pooled * (canarySpread + stableSpread) / (weightSum * weightSum);
         double better = halfWidth(Math.max(variance(totals, scale), equal),
                 Math.max(planned, StrictMath.sqrt(pooled) / 10));
-        double worse = scale instanceof Scale.Binary ? towardsHarm(totals, scale, planned, bad) : better;
+        double canary = mean(totals.of(Arm.CANARY), scale);
+        double failing = up ? canary : 1 - canary;
+        double worse = scale instanceof Scale.Binary && failing < 0.5
+                ? towardsHarm(totals, scale, planned, failing)
+                : better;
         // the canary's mean lies on the scale, so the stable version's mean limits the difference
         double stable = mean(totals.of(Arm.STABLE), scale);
         double low = Math.max(estimate - (up ? better : worse), -atMost(Math.max(stable, -estimate)));
@@ -67,13 +71,11 @@ final class EffectSize {
     }
 
     /** Before its first failures a rate has next to no variance. As in Wilson's interval, the worse end has that of the canary's rate at this end. */
-    private double towardsHarm(Cells totals, Scale scale, double planned, HarmDirection bad) {
+    private double towardsHarm(Cells totals, Scale scale, double planned, double failing) {
         double seen = variance(totals, Arm.CANARY, scale);
         double whole = variance(totals, scale);
-        double mean = mean(totals.of(Arm.CANARY), scale);
-        double failing = bad == HarmDirection.INCREASE ? mean : 1 - mean;
         double width = halfWidth(whole, planned);
-        for (int round = 0; round < ROUNDS && failing < 0.5; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             double rate = Math.min(0.5, failing + width);
             double there = rate * (1 - rate);
             // a range that is tuned for a difference far below the rate's deviation grows with each round

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EffectSizeTest {
 
@@ -60,6 +61,33 @@ class EffectSizeTest {
     @EnumSource(HarmDirection.class)
     void the_range_of_an_equal_canary_with_rare_successes_misses_in_less_than_5_of_100_rollouts(HarmDirection bad) {
         assertThat(IntStream.range(0, 400).filter(run -> misses(0.98, 0.98, bad)).count()).isLessThan(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0.01, 0.002, 0.0001})
+    void a_canary_that_sells_half_as_much_again_is_shown_as_a_gain_under_any_margin(double margin) {
+        var check = new Cells(2);
+        check.add(Arm.CANARY, 0, 2_550);
+        check.add(Arm.CANARY, 1, 450);
+        check.add(Arm.STABLE, 0, 2_700);
+        check.add(Arm.STABLE, 1, 300);
+        var size = new EffectSize();
+        size.close(check, RATE);
+
+        assertThat(size.effect(check, RATE, margin, HarmDirection.DECREASE).orElseThrow().lowValue())
+                .isBetween(0.015, 0.035);
+    }
+
+    @Test
+    void a_small_stable_share_without_a_sale_shows_no_gain() {
+        var check = new Cells(2);
+        check.add(Arm.CANARY, 0, 6_720);
+        check.add(Arm.CANARY, 1, 210);
+        check.add(Arm.STABLE, 0, 70);
+        var size = new EffectSize();
+        size.close(check, RATE);
+
+        assertThat(size.effect(check, RATE, 0.01, HarmDirection.DECREASE).orElseThrow().lowValue()).isNegative();
     }
 
     @Test
