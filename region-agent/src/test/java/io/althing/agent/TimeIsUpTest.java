@@ -45,8 +45,9 @@ class TimeIsUpTest extends UsersStory {
     @ParameterizedTest
     @ValueSource(strings = {"pause", "extend"})
     void a_later_step_without_users_is_rolled_back_if_the_policy_says_so(String undecided) {
-        usersLeaveInTheSecondStep(", onNoData: rollback, onInconclusive: " + undecided, 0);
+        RolloutId id = usersLeaveInTheSecondStep(", onNoData: rollback, onInconclusive: " + undecided, 0);
         assertThat(world.serves(AP, V1)).isTrue();
+        assertThat(world.rollout(id).why()).contains("one version has had no user for maxDuration");
     }
 
     @Test

@@ -145,7 +145,8 @@ final class AnalysisPlan {
     private static Optional<List<AgentAction>> undecided(AgentPlan.Situation now, RegionView.Part part,
             AnalysisState state) {
         if (deserted(part, state) && now.team().mayPass(part.rollout().id())) {
-            return Optional.of(FindingPlan.tell(now, part, Finding.NO_DATA, state.words()));
+            return Optional.of(FindingPlan.tell(now, part, Finding.NO_DATA,
+                    "one version has had no user for maxDuration; " + state.words()));
         }
         RegionPolicy.OnNoData onNoData = part.policy().analysis().onNoData();
         boolean lacks = state.result() == AnalysisState.AnalysisResult.PARTIAL;
