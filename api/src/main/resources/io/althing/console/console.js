@@ -18,14 +18,17 @@ let answered = Date.now();
 let renewed = answered;
 // A hidden tab or a sleeping machine asks nothing, and then does not know when the node fell silent.
 let firstUnanswered;
-// a link stays active after it was dragged
-let dragged = false;
-addEventListener('dragstart', () => { dragged = true; });
-addEventListener('pointerdown', () => { dragged = false; });
+// a link stays active after a drag or its context menu, so a press counts only for a while
+let lastPress = -Infinity;
+addEventListener('pointerdown', () => { lastPress = performance.now(); });
+addEventListener('keydown', event => { if (event.key === ' ') lastPress = performance.now(); });
+// the forms that the reader has changed; by their addresses, since a renewal may replace them
+const touched = new Set();
+content.addEventListener('input', ({target}) => { if (target.form) touched.add(target.form.action); });
 
 // A button that is replaced while it is held down gets no click, and a form would lose its files.
 function still() {
-  const held = !dragged && content.querySelector('button:active, a:active');
+  const held = performance.now() - lastPress < PATIENCE && content.querySelector('button:active, a:active');
   return slow || document.hidden || dialog.open || content.querySelector('form.form') || held || content.dataset.still;
 }
 
@@ -74,7 +77,8 @@ function replace(fresh) {
   const subject = details => details.id || details.closest('tr, section').querySelector('b, h2').firstChild.textContent;
   const opened = [...content.querySelectorAll('details[open]')].map(subject);
   for (const details of fresh.querySelectorAll('details')) details.open = opened.includes(subject(details));
-  const changed = input => input.options ? !input.selectedOptions[0]?.defaultSelected : input.value !== input.defaultValue;
+  const changed = input => touched.has(input.form?.action)
+    || (input.options ? !input.selectedOptions[0]?.defaultSelected : input.value !== input.defaultValue);
   const typed = new Map([...fresh.querySelectorAll('input, select'), ...[...content.querySelectorAll('input, select')].filter(changed)]
     .map(input => [input.name, input.value]));
   const focused = document.activeElement;

@@ -231,6 +231,11 @@ final class Chromium implements AutoCloseable {
         ask("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", text, "text", text));
     }
 
+    void menuKey() throws Exception {
+        ask("Input.dispatchKeyEvent", Map.of("type", "rawKeyDown", "key", "ContextMenu", "windowsVirtualKeyCode", 93));
+        ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", "ContextMenu", "windowsVirtualKeyCode", 93));
+    }
+
     void type(String selector, String text) throws Exception {
         value("document.querySelector(" + JSON.writeValueAsString(selector) + ").value = "
                 + JSON.writeValueAsString(text));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.http.Anonymous;
 import io.althing.http.Settings;
 import io.althing.registry.Command;
+import io.althing.registry.ModelName;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.resource.TestRegion;
@@ -63,6 +64,18 @@ class OpenTabTest {
     }
 
     @Test
+    void a_page_is_renewed_after_the_context_menu_of_a_link() throws Exception {
+        signInTo("/console/rollouts");
+        browser.value("document.querySelector('#content a').focus()");
+        browser.menuKey();
+
+        browser.value("document.querySelector('h1').textContent = 'old'");
+        region.propose(Town.OPERATOR, new Command.CreateModel(new ModelName("news"), "", "olga"));
+
+        browser.await("document.querySelector('h1').textContent === 'Rollouts'");
+    }
+
+    @Test
     void a_new_version_is_offered_for_comparison_and_the_readers_own_choice_stays() throws Exception {
         region.propose(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
         Stream.of(Town.V1, Town.V2).forEach(version -> Moves.register(region, version));
@@ -71,11 +84,12 @@ class OpenTabTest {
 
         Moves.register(region, Town.V3);
         browser.await(pair + " === 'v2,v3'");
-        browser.value("document.querySelector('[name=a]').value = 'v1'");
+        browser.value("Object.assign(document.querySelector('[name=a]'), {value: 'v1'})"
+                + ".dispatchEvent(new Event('input', {bubbles: true}))");
         Moves.register(region, new VersionId("v4"));
 
-        browser.await("document.querySelector('[name=b]').value === 'v4'");
-        assertThat(browser.value(pair).asText()).isEqualTo("v1,v4");
+        browser.await("document.querySelector('[name=b]').textContent.includes('v4')");
+        assertThat(browser.value(pair).asText()).isEqualTo("v1,v3");
     }
 
     @Test
