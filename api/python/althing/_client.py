@@ -156,7 +156,6 @@ class Client:
         name = f"{version.model} {version.version}"
         trouble = ""
         next_upload, pause = 0.0, 1.0
-        start = time.monotonic()
         doubt_after = _DOUBT_SECONDS
         while not version.ready:
             if time.monotonic() >= end:
@@ -242,6 +241,7 @@ class Client:
         told: list[str] = []
         confirm_by = math.inf
         while True:
+            outage = None
             try:
                 rollout = self.rollout(rollout)
                 told = _tell(progress, str(rollout).split("\n"), told)
@@ -254,13 +254,14 @@ class Client:
                     _tell(progress, [f"waiting up to {_CONFIRMATION_SECONDS} s for the confirmation of {behind[0]}"], [])
                 if behind and answered >= confirm_by:
                     raise RolloutFailed(f"the rollout succeeded, but its version is not confirmed by {behind[0]}; see `althing region list`", rollout)
-            except Unavailable:
+            except Unavailable as error:
+                outage = error
                 if self._api.node is None or time.monotonic() - max(answered, self._api.no_quorum_at) >= _OUTAGE_SECONDS:
                     raise
                 confirm_by = math.inf
                 told = _tell(progress, ["no region answers with a quorum now; still watching"], told)
             if timeout is not None and time.monotonic() - start >= timeout:
-                raise _watch.timed_out(rollout, timeout)
+                raise _watch.timed_out(rollout, timeout, outage) from outage
             _pause(start)
 
     def rollback(

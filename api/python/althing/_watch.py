@@ -13,7 +13,7 @@ _DOUBTS = ("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
 _ALL_USERS = 10_000
 
 
-def timed_out(rollout: Rollout | str, seconds: float) -> Exception:
+def timed_out(rollout: Rollout | str, seconds: float, outage: Exception | None) -> Exception:
     """A rollout cannot wholly succeed any more once a region has left it."""
     if isinstance(rollout, Rollout) and any(part.phase == "rolled-back" for part in rollout.regions.values()):
         return RolloutFailed(
@@ -21,6 +21,8 @@ def timed_out(rollout: Rollout | str, seconds: float) -> Exception:
             f" `althing rollout show {rollout.id}` shows whether others go on\n{rollout}",
             rollout,
         )
+    if outage is not None:
+        return TimedOut(f"the rollout's result is unknown after {seconds:g} s; watch it again once a region answers: {outage}\n{rollout}")
     return TimedOut(f"the rollout has no confirmed result after {seconds:g} s and goes on; watch it again\n{rollout}")
 
 

@@ -373,6 +373,14 @@ class ClientTest(unittest.TestCase):
             self.client.rollout = lambda _: _records.rollout_of({"rollout": head, "parts": [part], "waits": {}})
             self.assertRaises(error, self.client.watch, "R", timeout=0, progress=len)
 
+    def test_a_watch_whose_time_ends_in_an_outage_names_it(self):
+        client = self.client_of(US["api"])
+        self.assertRaises(althing.Refused, client.version, self.model, "v1")
+        self.client_of(self.nobody())
+        with self.assertRaisesRegex(althing.TimedOut, "unknown.*once a region answers") as late:
+            client.watch("R", timeout=0, progress=None)
+        self.assertIsInstance(late.exception.__cause__, althing.Unavailable)
+
     def test_a_region_that_has_not_confirmed_its_rollback_says_so(self):
         part = {"region": "us", "phase": "rolled-back", "why": "harm", "weightBasisPoints": 0}
         whole = {"waits": {"us": {"rule": "unconfirmed", "detail": "us may still serve it"}}}
