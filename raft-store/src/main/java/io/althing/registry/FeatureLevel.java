@@ -201,7 +201,8 @@ public final class FeatureLevel {
     /** From this level on, a report on users' recovery does not make a confirmed rollback unconfirmed again, and a frozen region's wait counts its freezes. */
     public static final int CONFIRMED_ROLLBACKS = 40;
 
-    /** From this level on, a waiver leaves out a region that has had its result since it asked or monitors, and an unconfirmed mirror or bandit step is told as one. */
+    /** From this level on, a waiver leaves out a region that has had its result since it asked or monitors, an unconfirmed mirror or bandit step is told
+     * as one, and a region may ask again as soon as it has confirmed its monitoring. */
     public static final int PROVEN_UNWAIVED = 41;
 
     private static final int OF_BUILD = Math.max(PROVEN_UNWAIVED, CommandRules.newest(Command.class));

@@ -43,6 +43,22 @@ class AskedAgainTest {
     }
 
     @Test
+    void a_region_that_has_asked_before_may_ask_once_it_has_confirmed_its_monitoring() {
+        Town town = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)), global -> global);
+        Command.ReportFinding held = askedAtTheStepBefore(town);
+        RolloutId id = held.rollout();
+        while (town.part(id, Town.AP).phase() == RegionRollout.Phase.CANARY) {
+            town.confirmAll();
+            town.climb(id, Town.AP, 1);
+        }
+        town.confirmAll();
+
+        town.does(Town.agent(Town.AP), held);
+
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
+    }
+
+    @Test
     void a_plain_resume_passes_no_step_and_gives_the_analysis_its_time_again() {
         Town town = Town.serving();
         RolloutId id = town.rollout(Town.V2, Town.AP);

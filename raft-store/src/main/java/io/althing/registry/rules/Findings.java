@@ -12,6 +12,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +35,8 @@ final class Findings {
                 ? place.part().phase() == RegionRollout.Phase.WAITING && !place.part().validated()
                         && place.rollout().state() == Rollout.State.RUNNING
                 : place.part().compares() && place.rollout().state().analysed();
-        // a report that was on its way when the step began is of the step before
         boolean again = command.finding() == Finding.INCONCLUSIVE && asksAgain(context.state(), place)
-                && context.agreed() - place.part().stepSince() >= untilQuestion(place) / 2;
+                && ofThisStep(context, place);
         if (place.part().findings().contains(command.finding()) && !again) {
             return DecisionContext.notNow("reported", command.region() + " has reported this already; a finding counts"
                     + " once in a rollout");
@@ -46,6 +46,15 @@ final class Findings {
                     + place.rollout().state() + " and " + command.region() + " is " + place.part().phase());
         }
         return taken(context, place, command);
+    }
+
+    /** A report that was on its way when the step began is of the step before. An agent times a monitoring by its own clock, also in a pause. */
+    private static boolean ofThisStep(DecisionContext context, RolloutSteps.Place place) {
+        RegionRollout part = place.part();
+        return context.agreed() - part.stepSince() >= untilQuestion(place) / 2
+                || (context.follows(FeatureLevel.PROVEN_UNWAIVED) && part.phase() == RegionRollout.Phase.MONITORING
+                        && context.state().get(Table.TARGETS, Table.key(place.rollout().model(), part.region()))
+                                .filter(ServingTarget::confirmed).isPresent());
     }
 
     /** Milliseconds after which a step that is held up asks. A monitoring does so at its end. */
