@@ -36,7 +36,7 @@ final class Failures {
     /** For people; empty unless they are many, and more than twice the share that the stable version had, if that is known. */
     Optional<String> beside(ArmCounts stable) {
         return latest.bad() > latest.n() * Math.max(MOST, 2.0 * stable.bad() / Math.max(1, stable.n()))
-                ? Optional.of("the version failed for " + latest.bad() + " of its last " + latest.n() + " users"
+                ? Optional.of("the version failed for " + latest.bad() + " of its last " + latest.n() + " counted users"
                         + (stable.n() > 0 ? ", the version before for " + stable.bad() + " of " + stable.n() : ""))
                 : Optional.empty();
     }

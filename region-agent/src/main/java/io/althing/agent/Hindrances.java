@@ -174,8 +174,8 @@ final class Hindrances {
 
     /** The first of those that show only beside the counts so far, for people. */
     Optional<String> beside(Check.Totals totals) {
-        return lostUsers(totals).or(this::usersOfAnOutage).or(() -> monitoredFailures(totals))
-                .or(breakdown::found).or(this::silence);
+        return lostUsers(totals).or(this::usersOfAnOutage).or(breakdown::found)
+                .or(() -> monitoredFailures(totals)).or(this::silence);
     }
 
     /** All that are there, each with its words for people; those may be empty. */
@@ -183,7 +183,7 @@ final class Hindrances {
         Map<Trouble, String> all = new EnumMap<>(Trouble.class);
         BiConsumer<Trouble, Optional<String>> add = (trouble, why) -> why.ifPresent(words -> all.put(trouble, words));
         if (health().compareTo(AnalysisState.Health.SUSPECTED) >= 0) {
-            all.put(Trouble.BREAKDOWN, monitoredFailures(totals).or(breakdown::found).orElse(""));
+            all.put(Trouble.BREAKDOWN, breakdown.found().or(() -> monitoredFailures(totals)).orElse(""));
         }
         add.accept(Trouble.HIDDEN_FAILURES, hiddenFailures());
         Room overload = excused.many() ? busy : room;

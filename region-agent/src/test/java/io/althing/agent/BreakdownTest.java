@@ -232,6 +232,21 @@ class BreakdownTest extends UsersStory {
     }
 
     @Test
+    void the_question_of_a_monitoring_counts_the_regulars_for_whom_the_version_fails() {
+        policy("blueGreen: {keep: 12s}", "interval: 1s, maxDuration: 60s", "{name: error_rate, kind: rate, bad: increase}");
+        users.perTick = 10;
+        users.regulars = 300;
+        users.fallback = true;
+        RolloutId id = rollsOutFor(2);
+        world.passes(7_500);
+        users.failing = 1;
+
+        world.until("asked", () -> world.state(id) == Rollout.State.PAUSED);
+
+        assertThat(world.rollout(id).why()).containsPattern("the version failed for (\\d+) of its last \\1 users");
+    }
+
+    @Test
     void a_freeze_puts_off_the_end_of_a_monitoring_but_not_its_question() {
         policy("blueGreen: {keep: 10s}", BRISK, "{name: error_rate, kind: rate, bad: increase}");
         users.regulars = 100;
