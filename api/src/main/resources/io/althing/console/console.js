@@ -427,8 +427,9 @@ async function send() {
   // a node that is behind or silent may still forward a rollback, and the leader would choose a version that this page has never shown
   const emergency = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version;
   const unsure = emergency && (!silence.hidden || content.querySelector('#cut-off .band'));
-  // once an unanswered try has named a version, the later ones do too, and it is always the one that the dialog shows
-  const version = (unsure || (emergency && sent.unsettled && JSON.parse(sent.body ?? '{}').version)) && named(dialog.querySelector('#ask-what').textContent);
+  // so it stays once the dialog has had a warning, or an unanswered try has named a version; it is always the one that the dialog shows
+  const pinned = unsure || (emergency && (!dialog.querySelector('#ask-old').hidden || (sent.unsettled && JSON.parse(sent.body ?? '{}').version)));
+  const version = pinned && named(dialog.querySelector('#ask-what').textContent);
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once

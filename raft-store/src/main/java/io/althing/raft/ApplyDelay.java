@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** How long committed entries have waited here. A node whose disk hangs still hears the leader, but applies nothing. Any thread. */
+/** How long committed entries may have waited. A node whose disk hangs, or that catches up after a partition, hears the leader but is behind it. Any thread. */
 final class ApplyDelay {
     private static final long SPACING_NANOS = Duration.ofMillis(250).toNanos();
     private static final int MOST_MARKS = 1000;
@@ -13,15 +13,19 @@ final class ApplyDelay {
 
     private record Mark(long index, long nanos) {}
 
-    /** Notes the leader's commit index. One that is left out here comes again with the next heartbeat. */
-    synchronized void committed(long index, long nanos) {
+    /**
+     * Notes the leader's commit index. One that is left out here comes again with the next heartbeat.
+     *
+     * @param heardBefore when the leader was heard before; the entries may have been committed at any time since
+     */
+    synchronized void committed(long index, long heardBefore, long nanos) {
         Mark last = marks.peekLast();
         if (last == null || (index > last.index && nanos - last.nanos >= SPACING_NANOS && marks.size() < MOST_MARKS)) {
-            marks.add(new Mark(index, nanos));
+            marks.add(new Mark(index, heardBefore));
         }
     }
 
-    /** For how long, at least, the entry after the applied one has been committed. */
+    /** For how long the entry after the applied one may have been committed. */
     synchronized Duration after(long applied, long nanos) {
         while (!marks.isEmpty() && marks.getFirst().index <= applied) {
             marks.removeFirst();

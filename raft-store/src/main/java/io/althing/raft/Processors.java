@@ -59,8 +59,9 @@ final class Processors {
                 RpcRequestClosure done) {
             if (request.getTerm() >= view.term()) {
                 view.termSeen(request.getTerm());
-                view.leaderHeard(nanos.getAsLong());
-                view.delay().committed(request.getCommittedIndex(), nanos.getAsLong());
+                long now = nanos.getAsLong();
+                view.delay().committed(request.getCommittedIndex(), view.leaderHeardNanos(), now);
+                view.leaderHeard(now);
             }
             return super.processRequest0(service, log.heard(request),
                     new RpcRequestClosure(new Confirming(done.getRpcCtx(), () -> confirmed(service, request, done)),

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param members all members this node knows of, voters first
  * @param sinceLeader how long ago the leader was last heard, for labelling stale reads; zero on the leader, which counts as heard until
  *        it steps down, at most 1.5 election timeouts after losing its quorum
- * @param applyDelay for how long the oldest entry that is not applied here has been known as committed
+ * @param applyDelay for how long the oldest entry that is not applied here may have been committed
  * @param fenced whether a fatal error has stopped this node
  */
 public record Status(NodeId self, Role role, Optional<Member> leader, long term, Positions positions,
