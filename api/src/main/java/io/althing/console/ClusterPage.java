@@ -116,9 +116,9 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 && (heard.get().address().isEmpty() || round.at().equals(Optional.of(heard.get().at())))) {
             return answering(member, part, heard.get(), round);
         }
+        Optional<URI> own = heard.flatMap(NodeWatch.Heard::address).filter(round.faults()::containsKey);
         String faults = round.faults().entrySet().stream()
-                .filter(fault -> heard.flatMap(NodeWatch.Heard::address).equals(Optional.of(fault.getKey()))
-                        || !known.contains(fault.getKey()))
+                .filter(fault -> own.map(fault.getKey()::equals).orElseGet(() -> !known.contains(fault.getKey())))
                 .map(fault -> fault.getKey() + ": " + fault.getValue()).sorted().collect(Collectors.joining("; "));
         if (heard.isEmpty() && faults.isEmpty()) {
             return new Node(member, part, "doubtful", "unknown", Optional.empty(),
