@@ -70,7 +70,8 @@ class Rollout:
 
     def __str__(self) -> str:
         head = f"rollout {self.id}: {self.model} {self.version}: {self.state}" + (f" ({self.why})" if self.why else "")
-        lines = [head, *(f"  {region}: {part}" for region, part in self.regions.items())]
+        state = "the rollout is " + self.state.replace("-", " ")
+        lines = [head, *(f"  {region}: {part}".replace(f"{state}: {self.why}", state) for region, part in self.regions.items())]
         return "\n".join(map(printable, lines))
 
 

@@ -381,6 +381,14 @@ class ClientTest(unittest.TestCase):
             client.watch("R", timeout=0, progress=None)
         self.assertIsInstance(late.exception.__cause__, althing.Unavailable)
 
+    def test_the_reason_of_a_pause_is_told_once(self):
+        head = {"id": "R", "model": "pay", "version": "v2", "state": "paused", "why": "few users"}
+        part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
+        waits = {"us": {"detail": "the rollout is paused: few users. An abort undoes it"}}
+        told = str(_records.rollout_of({"rollout": head, "parts": [part], "waits": waits}))
+        self.assertEqual(1, told.count("few users"))
+        self.assertIn("the rollout is paused. An abort undoes it", told)
+
     def test_a_region_that_has_not_confirmed_its_rollback_says_so(self):
         part = {"region": "us", "phase": "rolled-back", "why": "harm", "weightBasisPoints": 0}
         whole = {"waits": {"us": {"rule": "unconfirmed", "detail": "us may still serve it"}}}

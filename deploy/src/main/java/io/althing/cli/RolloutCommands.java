@@ -327,7 +327,7 @@ final class RolloutCommands {
                     throw e;
                 }
                 if (left == 1) {
-                    throw e.saying(seen.map(at -> "the rollout is no longer at revision " + at)
+                    throw e.saying(seen.map(at -> "the rollout has changed, and is no longer at revision " + at)
                             .orElse("the rollout changed at the same moment") + ", so nothing was done; look at it with"
                             + " `althing rollout show " + rollout + "`, then repeat the command if it is still needed");
                 }
