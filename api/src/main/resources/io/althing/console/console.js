@@ -370,7 +370,7 @@ async function unseenLoss(button) {
 
 const named = words => words?.match(/As of now that is (\S+):/)?.[1];
 
-// A rollback without a version takes the newest, which may by now be somebody's fix. It is urgent, so it waits only a moment for the page.
+// The newest version may by now be another, such as somebody's fix. It is urgent, so it waits only a moment for the page.
 async function unseenVersion({dataset: {post, body}}) {
   if (!post.endsWith('/rollback') || JSON.parse(body).version) return undefined;
   const shown = named(dialog.querySelector('#ask-what').textContent);
@@ -424,12 +424,10 @@ async function send() {
   if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
-  // a node that is behind or silent may still forward a rollback, and the leader would choose a version that this page has never shown
+  // a node may be behind without knowing it, and the leader would then choose a version that this page has never shown
   const emergency = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version;
   const unsure = emergency && (!silence.hidden || content.querySelector('#cut-off .band'));
-  // so it stays once the dialog has had a warning, or an unanswered try has named a version; it is always the one that the dialog shows
-  const pinned = unsure || (emergency && (!dialog.querySelector('#ask-old').hidden || (sent.unsettled && JSON.parse(sent.body ?? '{}').version)));
-  const version = pinned && named(dialog.querySelector('#ask-what').textContent);
+  const version = emergency && named(dialog.querySelector('#ask-what').textContent);
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
   const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
@@ -466,7 +464,7 @@ async function send() {
   if (sent === request) fault.textContent = '';
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);
-  const unnamedIsGone = said?.rule === 'rolled-back-already' && !JSON.parse(body).version;
+  const unnamedIsGone = emergency && said?.rule === 'rolled-back-already';
   const page = unnamedIsGone ? await pageNow(1000) : undefined;
   const before = request.unsettled && rolledBackBefore(post, said, JSON.parse(body));
   const done = before || (answer?.ok && said);
@@ -547,7 +545,7 @@ const followed = segments => segments ? ` These segments followed: ${segments.jo
 
 // What is to be said of a rollback, an abort or a stop; undefined for any other change.
 function takenBack(post, said, wanted, button) {
-  const chosen = !wanted.version;
+  const chosen = !JSON.parse(button.dataset.body).version;
   const [, , , model, act] = post.split('/');
   const {version, regions, remaining, segments, scope, displaced = [], unchanged = regions} = said;
   const leaves = ({stable, canary, actual}) => [actual?.stable, actual?.canary].includes(version) && ![stable, canary?.version].includes(version);

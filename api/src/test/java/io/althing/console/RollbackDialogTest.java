@@ -44,14 +44,10 @@ class RollbackDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
-    void a_node_that_has_just_returned_is_asked_for_the_version_that_the_dialog_names() throws Exception {
+    void a_node_that_seems_current_is_asked_for_the_version_that_the_dialog_names() throws Exception {
         v2FollowsV1AndV3FollowsV2();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
-        browser.value("window.real = fetch; window.fetch = () => Promise.reject(); true");
-        browser.await("!document.querySelector('#silence').hidden");
-        browser.value("window.fetch = (to, how) => how.body ? (window.posted = how.body, Promise.reject())"
-                + " : real(to, how); true");
-        browser.await("document.querySelector('#silence').hidden");
+        changesGet("(window.posted = how.body, Promise.reject())");
         confirmUntil("window.posted !== undefined");
         assertThat(browser.value("posted").asText()).contains("\"version\":\"v3\"");
     }
