@@ -145,7 +145,7 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 report.fenced()
                         ? "its log says why"
                         : partitioned
-                                ? "or longer, if it started then; a disk that hangs looks the same"
+                                ? "or longer, if it started then; a node that catches up, or whose disk hangs, looks the same"
                                 : report.differs()
                                         ? "from that of another node, so nothing is promoted; its log says more"
                                         : "",

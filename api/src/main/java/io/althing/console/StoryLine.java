@@ -44,7 +44,7 @@ public record StoryLine(Happened entry, List<Link> links) {
         Set<String> models = fields.getOrDefault(EntryField.MODEL, Set.of());
         Stream<Link> versions = models.stream().flatMap(model -> (models.size() == 1
                 ? fields.getOrDefault(EntryField.VERSION, Set.of()).stream()
-                : entry.events().stream().flatMap(event -> named(event).stream())
+                : entry.events().stream().flatMap(StoryLine::named)
                         .filter(ref -> ref.model().value().equals(model)).map(ref -> ref.version().value()).distinct())
                 .map(version -> new Link((models.size() == 1 ? "version" : model) + " " + version,
                         "/console/models/" + model + "/versions/" + version)))
@@ -97,13 +97,15 @@ public record StoryLine(Happened entry, List<Link> links) {
     }
 
     /** For entries about several models, whose fields do not tell which version is whose. */
-    private static Optional<VersionRef> named(Event event) {
+    private static Stream<VersionRef> named(Event event) {
         return switch (event) {
-            case Event.ModelRolledBack e -> Optional.of(new VersionRef(e.model(), e.version()));
-            case Event.VersionQuarantined e -> Optional.of(new VersionRef(e.model(), e.version()));
-            case Event.VersionRegistered e -> Optional.of(new VersionRef(e.model(), e.version()));
-            case Event.TargetChanged e -> e.stable().map(version -> new VersionRef(e.model(), version));
-            default -> Optional.empty();
+            case Event.ModelRolledBack e -> Stream.of(new VersionRef(e.model(), e.version()));
+            case Event.VersionQuarantined e -> Stream.of(new VersionRef(e.model(), e.version()));
+            case Event.VersionRegistered e -> Stream.of(new VersionRef(e.model(), e.version()));
+            case Event.TargetChanged e -> e.stable().stream().map(version -> new VersionRef(e.model(), version));
+            case Event.RegionReturned e ->
+                e.conflicts().stream().map(missed -> new VersionRef(missed.model(), missed.promoted()));
+            default -> Stream.empty();
         };
     }
 

@@ -218,13 +218,13 @@ class ConsoleTest {
         signIn(Town.OPERATOR.id());
         CUT_OFF.set(true);
         open("/");
-        assertThat(browser.text()).contains("This region has not heard the others for at least 42 s",
+        assertThat(browser.text()).contains("This region has been out of step with the others for at least 42 s",
                 "console of another region");
         CUT_OFF.set(false);
-        browser.await("!document.body.innerText.includes('has not heard the others')");
+        browser.await("!document.body.innerText.includes('out of step')");
         open("/console/freeze");
         CUT_OFF.set(true);
-        browser.await("document.body.innerText.includes('has not heard the others')");
+        browser.await("document.body.innerText.includes('out of step')");
         CUT_OFF.set(false);
     }
 

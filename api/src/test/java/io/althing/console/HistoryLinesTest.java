@@ -10,6 +10,7 @@ import io.althing.page.Words;
 import io.althing.registry.Activity;
 import io.althing.registry.Applied;
 import io.althing.registry.Command;
+import io.althing.registry.Conflict;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.RegionPolicy;
@@ -92,6 +93,19 @@ class HistoryLinesTest {
 
         assertThat(Words.ofEntry(List.of(left, other), event -> Optional.of(new VersionRef(Town.DIGITS, Town.V2))))
                 .contains("digits v2: eu-west leaves the rollout");
+    }
+
+    @Test
+    void the_return_of_a_region_links_to_the_missed_version_of_each_model() {
+        Sha256 none = Sha256.of("");
+        var missed = List.of(new Conflict(Town.DIGITS, Optional.empty(), Town.V2, List.of(Town.US)),
+                new Conflict(new ModelName("fraud"), Optional.empty(), Town.V1, List.of(Town.US)));
+        var entry = new LogEntry(0, new AuditEntryCodec.Entry(new Applied(0, Town.NOON, Town.NOON), "", Town.OPERATOR,
+                "", List.of(new Event.RegionReturned(Town.EU, missed, "")), List.of(), none, none));
+
+        assertThat(StoryLine.of(entry, Map.of(EntryField.MODEL, Set.of("digits", "fraud")), id -> Optional.empty())
+                .links()).contains(new StoryLine.Link("digits v2", "/console/models/digits/versions/v2"),
+                        new StoryLine.Link("fraud v1", "/console/models/fraud/versions/v1"));
     }
 
     @Test
