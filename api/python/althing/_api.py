@@ -1,14 +1,11 @@
 """The registry's API: asks one region after the other, and repeats what is safe to repeat."""
 
-from __future__ import annotations
-
 import math
 import re
 import time
 import uuid
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
-from typing import Union
 
 from . import _values
 from ._cluster import Cluster
@@ -29,7 +26,7 @@ _FIRST_READ_SECONDS = 2
 _UPLOAD_SILENCE_SECONDS = 120
 LARGE_BYTES = 1 << 20
 
-Key = Union[str, int, uuid.UUID]
+Key = str | int | uuid.UUID
 # Takes a region's address, and whether this is the first turn of the regions.
 _Send = Callable[[str, bool], Answer]
 

@@ -1,7 +1,5 @@
 """What a data scientist does with a cluster."""
 
-from __future__ import annotations
-
 import contextlib
 import io
 import math

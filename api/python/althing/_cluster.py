@@ -1,7 +1,5 @@
 """Finds a cluster and a token as the command line does."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

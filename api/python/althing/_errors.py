@@ -1,7 +1,5 @@
 """What can go wrong. Each message names the cause and the remedy."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """A version's examples, checked as far as that is possible without running its model."""
 
-from __future__ import annotations
-
 import json
 import math
 import sys

@@ -1,7 +1,5 @@
 """The files of a version, checked before any is sent."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import math

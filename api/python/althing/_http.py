@@ -1,7 +1,5 @@
 """One request to one server, and the trust in its certificate."""
 
-from __future__ import annotations
-
 import http.client
 import json
 import re
@@ -19,8 +17,6 @@ from ._errors import InvalidInput
 _CONNECT_SECONDS = 5
 # for the moment in which a file is replaced
 _last_authorities: dict[Path, str] = {}
-# ssl.VERIFY_X509_PARTIAL_CHAIN from Python 3.10 on: a listed intermediate is an authority, too
-_PARTIAL_CHAIN = 0x80000
 # OpenSSL's codes for "not yet valid" and "has expired"
 _OUT_OF_DATE = (9, 10)
 
@@ -122,7 +118,7 @@ def _connect(url: str, authorities: Path | None) -> http.client.HTTPConnection:
 def _node(host: str, port: int, authorities: Path) -> http.client.HTTPConnection | None:
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
-    context.verify_flags |= _PARTIAL_CHAIN
+    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN  # a listed intermediate is an authority, too
     try:
         text = read_text(authorities).encode("ascii", "ignore").decode()
         context.load_verify_locations(cadata=text)

@@ -1,7 +1,5 @@
 """Labels and business metrics, which go to an agent and not to the registry."""
 
-from __future__ import annotations
-
 import math
 import warnings
 from collections.abc import Iterable

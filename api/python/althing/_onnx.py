@@ -1,16 +1,13 @@
 """Reads the tensors and the weights' files of a model from its bytes. The numbers are those of onnx.proto."""
 
-from __future__ import annotations
-
 import mmap
 from collections.abc import Iterator
 from pathlib import PurePosixPath
-from typing import Union
 
 from ._errors import InvalidInput
 from ._records import Json
 
-Buffer = Union[bytes, mmap.mmap]
+Buffer = bytes | mmap.mmap
 
 DATATYPES = {
     1: "FP32", 2: "UINT8", 3: "INT8", 4: "UINT16", 5: "INT16", 6: "INT32", 7: "INT64",

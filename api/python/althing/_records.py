@@ -1,7 +1,5 @@
 """The cluster's answers. `raw` holds an answer as the HTTP API gave it."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from typing import Any

@@ -1,7 +1,5 @@
 """Python's, NumPy's, pandas' and PyTorch's values as JSON, without importing any of these libraries."""
 
-from __future__ import annotations
-
 import json
 import re
 import warnings

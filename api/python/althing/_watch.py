@@ -1,8 +1,6 @@
 """Decides whether a rollout has ended, and how, as `althing rollout watch` does, but waits for no recovery of users."""
 
-from __future__ import annotations
-
-from typing import Callable
+from collections.abc import Callable
 
 from ._api import Api
 from ._errors import RolloutFailed, TimedOut

@@ -87,7 +87,7 @@ class LocalClusterTest {
             Processes.Running wiped = cluster.node(EU).orElseThrow();
             assertThat(wiped.exitCode(PATIENCE)).hasValue(ProcessExit.WIPED.code());
             assertThat(wiped.lastWords()).contains("under a new node id");
-            assumeTrue(python, "the Python client is not tested: there is no python3 of 3.9 or newer on the PATH");
+            assumeTrue(python, "the Python client is not tested: there is no python3 of 3.14 or newer on the PATH");
         }
     }
 

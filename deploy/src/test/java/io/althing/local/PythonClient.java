@@ -14,7 +14,7 @@ final class PythonClient {
 
     static boolean isTestable() throws InterruptedException {
         try {
-            return new ProcessBuilder("python3", "-c", "import ssl, sys; sys.exit(sys.version_info < (3, 9))").start()
+            return new ProcessBuilder("python3", "-c", "import ssl, sys; sys.exit(sys.version_info < (3, 14))").start()
                     .waitFor() == 0;
         } catch (IOException missing) {
             return false;
