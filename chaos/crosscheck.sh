@@ -13,13 +13,13 @@ set -euo pipefail
 here=$(CDPATH='' cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 tools=${ALTHING_VERIFIERS:-$here/target/verifiers}
 fsck=github.com/transparency-dev/tessera/cmd/fsck@v1.0.4
-litewitness=filippo.io/torchwood/cmd/litewitness@v0.9.0
+litewitness=filippo.io/torchwood/cmd/litewitness@v0.11.0
 
 need_go() {
     local version
     version=$(go env GOVERSION 2>/dev/null | sed -n 's/^go1\.\([0-9]*\).*/\1/p') || true
-    if [ -z "$version" ] || [ "$version" -lt 25 ]; then
-        echo "crosscheck: skipped, Go 1.25 or newer is needed to build the verifiers" >&2
+    if [ -z "$version" ] || [ "$version" -lt 27 ]; then
+        echo "crosscheck: skipped, Go 1.27 or newer is needed to build the verifiers" >&2
         exit 77
     fi
 }

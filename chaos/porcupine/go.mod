@@ -1,5 +1,5 @@
 module althing.io/chaos/porcupine
 
-go 1.25
+go 1.27
 
 require github.com/anishathalye/porcupine v1.3.1
