@@ -25,44 +25,44 @@
 
     <jraft.version>1.4.1</jraft.version>
     <bolt.version>1.6.12</bolt.version>
-    <rocksdb.version>10.10.1.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <disruptor.version>4.0.0</disruptor.version>
     <!-- 4.x does not link with JRaft -->
-    <protobuf.version>3.25.8</protobuf.version>
+    <protobuf.version>3.25.9</protobuf.version>
     <!-- ahead of Vert.x's own, for repairs of holes -->
-    <netty.version>4.2.21.Final</netty.version>
-    <vertx.version>5.0.10</vertx.version>
-    <nimbus.version>10.10</nimbus.version>
-    <mock-oauth2-server.version>3.0.1</mock-oauth2-server.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <vertx.version>5.2.3</vertx.version>
+    <nimbus.version>10.11.2</nimbus.version>
+    <mock-oauth2-server.version>6.0.2</mock-oauth2-server.version>
     <axe.version>4.11.3</axe.version>
-    <micrometer.version>1.14.13</micrometer.version>
-    <jackson.version>2.21.3</jackson.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <jackson.version>2.23.1</jackson.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <commons-math.version>3.6.1</commons-math.version>
-    <commons-lang.version>3.18.0</commons-lang.version>
-    <opencsv.version>5.9</opencsv.version>
+    <commons-lang.version>3.22.0</commons-lang.version>
+    <opencsv.version>5.12.0</opencsv.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <randomcutforest.version>4.3.0</randomcutforest.version>
+    <randomcutforest.version>4.4.0</randomcutforest.version>
     <tribuo.version>4.3.2</tribuo.version>
-    <jna.version>5.18.1</jna.version>
+    <jna.version>5.19.1</jna.version>
     <!-- 1.26 and 1.27 answer two-class forests wrongly; 1.29 contains a telemetry client -->
     <onnxruntime.version>1.28.0</onnxruntime.version>
-    <openhtmltopdf.version>1.1.31</openhtmltopdf.version>
+    <openhtmltopdf.version>1.1.65</openhtmltopdf.version>
     <jte.version>3.2.5</jte.version>
     <picocli.version>4.7.7</picocli.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <jmh.version>1.37</jmh.version>
-    <bouncycastle.version>1.82</bouncycastle.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.5.38</logback.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>5.14.4</junit.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <bytebuddy.version>1.18.3</bytebuddy.version>
+    <bytebuddy.version>1.18.18</bytebuddy.version>
 
     <!-- flags of every JVM this project starts: JRaft's dependencies read memory through Unsafe; the switch that says so exists from JDK 23 -->
     <althing.jvm.flags>-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -XX:-UsePerfData</althing.jvm.flags>
@@ -389,22 +389,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
-          <version>3.4.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
           <executions>
             <!-- the launcher's class paths: what deploy and chaos need at run time -->
             <execution>
@@ -416,7 +416,6 @@
               <configuration>
                 <includeScope>runtime</includeScope>
                 <outputFile>${project.build.directory}/libraries.txt</outputFile>
-                <silent>true</silent>
               </configuration>
             </execution>
           </executions>
@@ -424,22 +423,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.3</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.3</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.2</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>gg.jte</groupId>
@@ -464,14 +463,14 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <version>[25,)</version>
               <comparator>lts,version,current,env,vendor</comparator>
             </configuration>
           </execution>
@@ -480,7 +479,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>house-rules</id>
@@ -490,7 +489,7 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <bannedDependencies>
                   <excludes>
@@ -512,7 +511,7 @@
       <plugin>
         <groupId>net.revelc.code.formatter</groupId>
         <artifactId>formatter-maven-plugin</artifactId>
-        <version>2.24.1</version>
+        <version>2.29.0</version>
         <configuration>
           <configFile>${maven.multiModuleProjectDirectory}/build/formatter.xml</configFile>
           <lineEnding>LF</lineEnding>
@@ -538,7 +537,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.0</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
@@ -553,7 +552,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.5.4</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${althing.jvm.flags} ${althing.test.jvm} ${althing.test.tls} ${althing.test.native}</argLine>
           <trimStackTrace>false</trimStackTrace>

@@ -9,12 +9,12 @@
     <dependency>
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_core</artifactId>
-      <version>2.42.0</version>
+      <version>2.54.0</version>
     </dependency>
     <dependency>
       <groupId>com.uber.nullaway</groupId>
       <artifactId>nullaway</artifactId>
-      <version>0.12.12</version>
+      <version>0.14.4</version>
     </dependency>
   </dependencies>
 </project>

@@ -1,4 +1,4 @@
-# Build in the unpacked release, with --target node, agent or cli. The base needs Java 21 or newer, bash, sed and the core utilities.
+# Build in the unpacked release, with --target node, agent or cli. The base needs Java 25 or newer, bash, sed and the core utilities.
 ARG BASE=eclipse-temurin:25-jre
 
 FROM ${BASE} AS prepared

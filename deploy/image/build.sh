@@ -3,7 +3,7 @@
 #
 #   deploy/image/build.sh [--base IMAGE] [--release FOLDER] [NAME:TAG]        (default: althing:local)
 #
-# --base      an image with Java 21 or newer. Without it nothing is pulled: the base is made from this machine's JDK (JAVA_HOME) and libraries.
+# --base      an image with Java 25 or newer. Without it nothing is pulled: the base is made from this machine's JDK (JAVA_HOME) and libraries.
 # --release   an unpacked release, instead of one that is built now
 set -euo pipefail
 
@@ -32,7 +32,7 @@ take() {
 }
 
 make_base() {
-    local jdk=${JAVA_HOME:?set JAVA_HOME to a JDK of 21 or newer, or give --base} program library
+    local jdk=${JAVA_HOME:?set JAVA_HOME to a JDK of 25 or newer, or give --base} program library
     root=$(mktemp -d)
     trap 'rm -rf "$root"' EXIT
     chmod 755 "$root"

@@ -35,9 +35,9 @@ public record MetricColumns(List<String> names, boolean more) {
         Map<String, Long> families = counts.keySet().stream()
                 .collect(Collectors.groupingBy(MetricColumns::family, Collectors.counting()));
         Comparator<String> order = Comparator.comparing((String name) -> families.getOrDefault(family(name), 0L) > MOST)
-                .thenComparing(name -> -counts.getOrDefault(name, 0L))
+                .thenComparingLong(name -> -counts.getOrDefault(name, 0L))
                 .thenComparing(name -> !HELD_OUT.matcher(name).find())
-                .thenComparing(String::length).thenComparing(Comparator.naturalOrder());
+                .thenComparingInt(String::length).thenComparing(Comparator.naturalOrder());
         return new MetricColumns(counts.keySet().stream().sorted(order).limit(MOST).sorted().toList(),
                 counts.size() > MOST);
     }

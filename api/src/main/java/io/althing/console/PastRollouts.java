@@ -32,7 +32,7 @@ final class PastRollouts {
     private record Known(Optional<ActiveRollout> latest, List<Rollout> rollouts, List<Rollout> recent) {
         static Known of(RegistryState state, ModelName model, Stream<Rollout> all) {
             List<Rollout> sorted = all
-                    .sorted(Comparator.comparing(Rollout::requestedAt).thenComparing(Rollout::revision).reversed())
+                    .sorted(Comparator.comparing(Rollout::requestedAt).thenComparingLong(Rollout::revision).reversed())
                     .toList();
             return new Known(state.get(Table.LATEST_ROLLOUTS, model.value()), sorted,
                     sorted.stream().limit(REQUESTS).filter(rollout -> !rollout.state().ended() || began(state, rollout))

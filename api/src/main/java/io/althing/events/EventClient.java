@@ -37,6 +37,7 @@ final class EventClient {
     private final Vertx vertx;
     private final Context loop;
     private final HttpServerResponse response;
+    private final RoutingContext context;
     private final ApiContext api;
     private final CloudEvents events;
     private final boolean tags;
@@ -64,6 +65,7 @@ final class EventClient {
         this.vertx = context.vertx();
         this.loop = context.vertx().getOrCreateContext();
         this.response = context.response();
+        this.context = context;
         this.api = api;
         this.events = events;
         this.next = start;
@@ -77,13 +79,13 @@ final class EventClient {
     void run(Optional<Position> id, Runnable gone) {
         long timer = vertx.setPeriodic(api.settings().heartbeat().toMillis(),
                 beat -> write(Buffer.buffer(": alive\n\n")));
-        response.exceptionHandler(failure -> LOG.debug("An event client went away: {}", failure.getMessage()));
         leave = () -> {
             closed = true;
             vertx.cancelTimer(timer);
             gone.run();
         };
-        response.closeHandler(ended -> leave.run());
+        // a handler on the response would replace the context's, which give back the caller's place
+        context.addEndHandler(ended -> leave.run());
         response.drainHandler(drained -> pump());
         write(Buffer.buffer("retry: 1000\n" + id.map(at -> "id: " + at + "\n").orElse("") + "\n"));
         wake(api.store().audit().size(), Set.of());

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -150,7 +151,7 @@ public record Difference(VersionId before, List<FieldChange> changes) {
     private static Map<String, Json> registered(ModelVersion version) {
         Map<String, Json> fields = new TreeMap<>(fields(JSON.toJson(ModelVersion.class, version)));
         fields.keySet().removeAll(NOTED);
-        fields.putAll(fields(fields.remove("lineage")));
+        fields.putAll(fields(Objects.requireNonNull(fields.remove("lineage"))));
         fields.remove("artifacts");
         Map<String, Json> parameters = new TreeMap<>();
         version.lineage().parameters()

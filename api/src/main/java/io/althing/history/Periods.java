@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -118,7 +119,7 @@ public final class Periods {
         List.copyOf(before.keySet()).stream()
                 .filter(version -> !now.containsKey(version)
                         || (gone.contains(version) && bringing(report.region(), version).isPresent()))
-                .forEach(version -> over.add(before.remove(version).until(since)));
+                .forEach(version -> over.add(Objects.requireNonNull(before.remove(version)).until(since)));
         Optional<Event.TargetChanged> told = Optional.ofNullable(targets.get(report.region())).map(Target::changed);
         now.forEach((version, weight) -> before.put(version, Optional.ofNullable(before.get(version))
                 .orElseGet(() -> begun(report.region(), version, since))

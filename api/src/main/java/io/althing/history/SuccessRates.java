@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -126,7 +127,7 @@ final class SuccessRates {
                     count(back.stream(), Rollback::good)));
             regions.forEach(region -> rates.add(SuccessRate.of(model, Optional.of(region),
                     count(ended.stream().filter(r -> r.promoted().containsKey(region)),
-                            r -> r.promoted().get(region)),
+                            r -> Objects.requireNonNull(r.promoted().get(region))),
                     count(back.stream().filter(r -> r.region().equals(region)), Rollback::good))));
         });
         return rates;

@@ -184,8 +184,8 @@ public final class ApiServer implements AutoCloseable {
         }
 
         /** Nobody speaks WebSocket here; without its extensions each request passes fewer hands. */
-        private static HttpServerOptions plain(String host, int port) {
-            return new HttpServerOptions().setHost(host).setPort(port).setHttp2ClearTextEnabled(false)
+        private static HttpServerOptions plain() {
+            return new HttpServerOptions().setHttp2ClearTextEnabled(false)
                     .setPerFrameWebSocketCompressionSupported(false).setPerMessageWebSocketCompressionSupported(false)
                     .setTcpUserTimeout(UNREAD_MILLIS).setMaxHeaderSize(HEADER_BYTES);
         }
@@ -195,10 +195,8 @@ public final class ApiServer implements AutoCloseable {
             Unexpected.watch(context);
             var routes = new Routes(contract, serving);
             Settings settings = serving.api().settings();
-            int wanted = settings.port();
             all.resources.forEach(resource -> resource.bind(routes));
-            HttpServerOptions options = plain(settings.host(), wanted == 0 ? ANY_BUT_THE_SAME : wanted)
-                    .setTcpNoDelay(true).setMaxFormAttributeSize(0);
+            HttpServerOptions options = plain().setTcpNoDelay(true).setMaxFormAttributeSize(0);
             all.certificate().ifPresent(
                     own -> options.setSsl(true).setSslEngineOptions(new TlsEngines()).setKeyCertOptions(own));
             var connections = new Connections(vertx, settings.heartbeat().multipliedBy(HEARTBEATS_AT_REST));
@@ -207,18 +205,19 @@ public final class ApiServer implements AutoCloseable {
                     .requestHandler(router).invalidRequestHandler(routes::unreadable);
             all.servers.add(server);
             Future<?> local = settings.loopback().<Future<?>>map(port -> listen(vertx
-                    .createHttpServer(plain("127.0.0.1", port)).connectionHandler(connections::opened)
-                    .requestHandler(router).invalidRequestHandler(routes::unreadable), "127.0.0.1:" + port))
+                    .createHttpServer(plain()).connectionHandler(connections::opened)
+                    .requestHandler(router).invalidRequestHandler(routes::unreadable), "127.0.0.1", port))
                     .orElseGet(Future::succeededFuture);
-            return local.compose(listening -> listen(server, settings.host() + ":" + wanted))
+            return local.compose(listening -> listen(server, settings.host(), settings.port()))
                     .onSuccess(s -> all.port.set(s.actualPort()));
         }
 
-        private static Future<HttpServer> listen(HttpServer server, String address) {
-            return server.listen().recover(failure -> Future.failedFuture(new IllegalStateException(
-                    "cannot listen on " + address + " (" + failure.getMessage()
-                            + "); choose another port or stop the process that has it",
-                    failure)));
+        private static Future<HttpServer> listen(HttpServer server, String host, int port) {
+            return server.listen(port == 0 ? ANY_BUT_THE_SAME : port, host)
+                    .recover(failure -> Future.failedFuture(new IllegalStateException(
+                            "cannot listen on " + host + ":" + port + " (" + failure.getMessage()
+                                    + "); choose another port or stop the process that has it",
+                            failure)));
         }
     }
 }

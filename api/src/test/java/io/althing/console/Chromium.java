@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -103,7 +104,7 @@ final class Chromium implements AutoCloseable {
         try {
             JsonNode json = JSON.readTree(message);
             if (json.has("id")) {
-                waiting.remove(json.path("id").asInt()).complete(json);
+                Objects.requireNonNull(waiting.remove(json.path("id").asInt())).complete(json);
             } else if (json.at("/params/type").asText().equals("beforeunload")) {
                 Thread.startVirtualThread(
                         new FutureTask<>(() -> ask("Page.handleJavaScriptDialog", Map.of("accept", true))));

@@ -108,6 +108,7 @@ class WordsTest {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker")
     void each_of_two_votes_that_end_together_has_its_result() {
         Town town = Town.serving();
         RolloutId rollout = town.rollout(Town.V2);

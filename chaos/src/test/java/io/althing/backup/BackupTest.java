@@ -53,6 +53,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -252,7 +253,7 @@ class BackupTest {
     @Test
     void the_agent_of_an_added_region_keeps_the_token_that_only_its_machine_has() throws Exception {
         var tokens = Tokens.read(dir.resolve("old/tokens.json")).all();
-        String token = tokens.remove("agent-eu-west");
+        String token = Objects.requireNonNull(tokens.remove("agent-eu-west"));
         new Tokens(tokens).write(dir.resolve("old/tokens.json"));
         restore(withSecrets(Town.V2));
         assertThat(dir.resolve("new/machines/new-eu-west/token-digests.json")).content()

@@ -22,7 +22,7 @@ final class OutsideCommands {
         }
     }
 
-    private abstract static class InCheckout implements Callable<Integer> {
+    abstract static class InCheckout implements Callable<Integer> {
         @Spec
         @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
         private CommandSpec spec;

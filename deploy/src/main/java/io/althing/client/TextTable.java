@@ -79,7 +79,7 @@ public final class TextTable {
         List<Integer> kept = new ArrayList<>(IntStream.range(0, widths.length).boxed().toList());
         while (kept.size() > 1
                 && kept.stream().mapToInt(column -> widths[column] + GAP.length()).sum() - GAP.length() > room) {
-            kept.remove(kept.stream().skip(1).filter(column -> widths[column] > PROSE)
+            kept.remove(/* element */ kept.stream().skip(1).filter(column -> widths[column] > PROSE)
                     .max(Comparator.comparingInt(column -> widths[column])).orElse(kept.getLast()));
         }
         return kept;

@@ -255,7 +255,7 @@ class AlthingTest extends AlthingSetUp {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             model show 'fraud detection'          | 'fraud detection' is not a model name: a letter or digit, then up to
             model create ../etc                   | '../etc' is not a model name
             version list a?b                      | 'a?b' is not a model name

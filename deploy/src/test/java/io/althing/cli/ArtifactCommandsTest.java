@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AutoClose;
@@ -56,7 +57,8 @@ class ArtifactCommandsTest {
         var said = new StringWriter() {
             @Override
             public void flush() {
-                cues.keySet().stream().filter(toString()::contains).forEach(cue -> cues.remove(cue).run());
+                cues.keySet().stream().filter(toString()::contains)
+                        .forEach(cue -> Objects.requireNonNull(cues.remove(cue)).run());
             }
         };
         int ended = Cli.run(said,

@@ -61,6 +61,7 @@ final class GroupCommit<R> {
     }
 
     /** Does nothing if the group has left. */
+    @SuppressWarnings("ReferenceEquality")
     private void leave(List<Entry<R>> group) {
         long departure;
         synchronized (this) {

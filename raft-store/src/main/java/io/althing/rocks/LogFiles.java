@@ -61,7 +61,7 @@ final class LogFiles {
     private static List<Path> matching(Path dir, Pattern name) throws IOException {
         try (Stream<Path> files = Files.list(dir)) {
             return files.filter(file -> name.matcher(file.getFileName().toString()).matches())
-                    .sorted(Comparator.comparing((Path file) -> file.getFileName().toString().length())
+                    .sorted(Comparator.comparingInt((Path file) -> file.getFileName().toString().length())
                             .thenComparing(Comparator.naturalOrder()))
                     .toList();
         }

@@ -54,6 +54,7 @@ public final class AuditIndex implements AuditSearch, AutoCloseable {
      * @throws KeyValueFault
      *             if the store cannot be read
      */
+    @SuppressWarnings("ThreadPriorityCheck")
     public AuditIndex(AuditReader audit, RolloutSubjects subjects, KeyValue values, LongSupplier work) {
         this.audit = audit;
         this.subjects = subjects;

@@ -12,15 +12,19 @@ import java.security.KeyStore;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509KeyManager;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses between Vert.x's two TLS engines. Servers that ask for no certificate use BoringSSL, where a new connection takes a fifth of the
@@ -74,18 +78,27 @@ public final class TlsEngines extends SSLEngineOptions {
     private static final class Contexts implements SslContextFactory {
         private boolean client;
         private ClientAuth clientAuth = ClientAuth.NONE;
+        private UnaryOperator<SslContextFactory> side = factory -> factory.forServer(clientAuth);
+        private @Nullable Set<String> protocols;
         private Optional<KeyManagerFactory> keys = Optional.empty();
         private Optional<TrustManagerFactory> trust = Optional.empty();
 
         @Override
-        public SslContextFactory forClient(boolean forClient) {
-            client = forClient;
+        public SslContextFactory forClient(@Nullable SNIServerName server, @Nullable String hostCheck) {
+            client = true;
+            side = factory -> factory.forClient(server, hostCheck);
             return this;
         }
 
         @Override
-        public SslContextFactory clientAuth(ClientAuth auth) {
-            clientAuth = auth;
+        public SslContextFactory forServer(@Nullable ClientAuth auth) {
+            clientAuth = Objects.requireNonNullElse(auth, ClientAuth.NONE);
+            return this;
+        }
+
+        @Override
+        public SslContextFactory enabledProtocols(Set<String> enabled) {
+            protocols = enabled;
             return this;
         }
 
@@ -105,7 +118,7 @@ public final class TlsEngines extends SSLEngineOptions {
         public SslContext create() throws SSLException {
             try {
                 List<String> suites = client ? USUAL : serverSuites();
-                return engine(suites).sslContextFactory().forClient(client).clientAuth(clientAuth)
+                return side.apply(engine(suites).sslContextFactory()).enabledProtocols(protocols)
                         .keyMananagerFactory(keys.orElseThrow())
                         .trustManagerFactory(trust.isPresent() ? trust.get() : nobody())
                         .enabledCipherSuites(new LinkedHashSet<>(suites)).create();

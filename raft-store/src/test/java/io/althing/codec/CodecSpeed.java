@@ -29,6 +29,7 @@ public final class CodecSpeed {
         System.out.printf("%-34s %8d %12d %12d%n", name, bytes, best(encode), best(decode));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static long best(Supplier<Object> work) {
         long best = Long.MAX_VALUE;
         for (int trial = 0; trial < 7; trial++) {

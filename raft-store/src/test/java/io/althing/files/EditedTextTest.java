@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,14 +31,15 @@ class EditedTextTest {
     @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,false", "UTF-16LE,true", "UTF-16BE,false", "UTF-16BE,true"})
     void a_file_reads_the_same_in_whatever_form_of_unicode_it_was_saved(String charset, boolean marked)
             throws IOException {
-        assertThat(read(((marked ? "\uFEFF" : "") + "x, Zoë\n1").getBytes(charset))).isEqualTo("x, Zoë\n1");
+        assertThat(read(((marked ? "\uFEFF" : "") + "x, Zoë\n1").getBytes(Charset.forName(charset))))
+                .isEqualTo("x, Zoë\n1");
     }
 
     @ParameterizedTest
     @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true"})
     void joined_pem_files_lose_every_mark(String charset, boolean marked) throws IOException {
         Path file = Files.write(directory.resolve("chain.pem"),
-                ((marked ? "\uFEFF" : "") + "-----BEGIN A\r\n\uFEFF-----BEGIN B").getBytes(charset));
+                ((marked ? "\uFEFF" : "") + "-----BEGIN A\r\n\uFEFF-----BEGIN B").getBytes(Charset.forName(charset)));
         assertThat(EditedText.unmarked(file)).asString(StandardCharsets.UTF_8)
                 .isEqualTo("-----BEGIN A\r\n-----BEGIN B");
     }

@@ -14,6 +14,6 @@ class RocksVersionTest {
                 .as("LogScan, LogFiles and TableFiles rely on RocksDB's private file names and formats. Compare them "
                         + "with the new version's db/log_format.h and file/filename.cc, run DamageTest, then change "
                         + "the version here")
-                .hasToString("10.10.1");
+                .hasToString("11.14.0");
     }
 }

@@ -115,6 +115,7 @@ final class Extremes {
                 present.stream().map(c -> new Changed<Object>(c.where(), Optional.of(c.whole())))).toList();
     }
 
+    @SuppressWarnings("DistinctVarargsChecker")
     private static List<Changed<Object>> list(Type type, List<?> items) {
         Type inner = ((ParameterizedType) type).getActualTypeArguments()[0];
         var changed = new ArrayList<Changed<Object>>();

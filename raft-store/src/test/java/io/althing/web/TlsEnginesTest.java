@@ -52,7 +52,8 @@ class TlsEnginesTest {
     private static List<String> suites(boolean client) throws GeneralSecurityException, SSLException {
         var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(null, new char[0]);
-        return new TlsEngines().sslContextFactory().forClient(client).keyMananagerFactory(keys).create().cipherSuites();
+        var factory = new TlsEngines().sslContextFactory().keyMananagerFactory(keys);
+        return (client ? factory.forClient(null, "") : factory).create().cipherSuites();
     }
 
     @Test

@@ -21,7 +21,7 @@ class UnexpectedTest {
     private final HttpClient http = Http.client();
     private final AtomicInteger port = new AtomicInteger();
 
-    private enum Where {
+    enum Where {
         AT_ONCE, AFTER_THE_BODY, IN_A_TIMER, AFTER_WORK_ELSEWHERE
     }
 

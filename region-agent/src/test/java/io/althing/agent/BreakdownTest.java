@@ -233,7 +233,8 @@ class BreakdownTest extends UsersStory {
 
     @Test
     void the_question_of_a_monitoring_counts_the_regulars_for_whom_the_version_fails() {
-        policy("blueGreen: {keep: 12s}", "interval: 1s, maxDuration: 60s", "{name: error_rate, kind: rate, bad: increase}");
+        policy("blueGreen: {keep: 12s}", "interval: 1s, maxDuration: 60s",
+                "{name: error_rate, kind: rate, bad: increase}");
         users.perTick = 10;
         users.regulars = 300;
         users.fallback = true;

@@ -21,7 +21,7 @@ class PolicyFieldsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** A field with two values that say something else, and one that is refused. */
-    private record Row(String file, String field, String place, String one, String other, String wrong) {
+    record Row(String file, String field, String place, String one, String other, String wrong) {
         static Row parse(String line) {
             String[] parts = line.split("\\|", -1);
             String field = parts[1].strip();

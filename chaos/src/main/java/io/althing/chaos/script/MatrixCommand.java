@@ -78,7 +78,7 @@ public final class MatrixCommand implements Callable<Integer> {
             err.println(MatrixTable.of(List.of(outcome)).lines().skip(2).findFirst().orElse(""));
             err.flush();
         }
-        outcomes.sort(Comparator.comparing(o -> order(o, cells())));
+        outcomes.sort(Comparator.comparingInt(o -> order(o, cells())));
         spec.commandLine().getOut().print(MatrixTable.of(outcomes));
         spec.commandLine().getOut().flush();
         boolean held = outcomes.stream().allMatch(o -> o.has("skipped") || o.path("passed").asBoolean());

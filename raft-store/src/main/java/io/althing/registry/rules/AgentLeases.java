@@ -123,7 +123,7 @@ final class AgentLeases {
                 .min(Comparator
                         .comparing(
                                 (RegionAgents.Member m) -> unreported(context.state(), before.region(), m).isPresent())
-                        .thenComparing(RegionAgents.Member::revision))
+                        .thenComparingLong(RegionAgents.Member::revision))
                 .filter(oldest -> all.size() > MOST_AGENTS && context.follows(FeatureLevel.STILL_SERVED));
         List<RegionAgents.Member> members = all.stream().filter(member -> !dropped.equals(Optional.of(member))).sorted(
                 Comparator.comparing(RegionAgents.Member::silent).thenComparing(member -> member.report().unused()))

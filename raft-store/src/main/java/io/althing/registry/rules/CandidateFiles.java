@@ -96,7 +96,8 @@ final class CandidateFiles {
     }
 
     private Stream<Change> changed() {
-        return state.all(Table.REGION_POLICIES, "").stream().sorted(Comparator.comparing(RegionPolicyFile::revision))
+        return state.all(Table.REGION_POLICIES, "").stream()
+                .sorted(Comparator.comparingLong(RegionPolicyFile::revision))
                 .filter(f -> policySet.filter(e -> f.digest().equals(e.files().get(f.policy().region()))).isEmpty())
                 .map(f -> new Change(Optional.of(f.policy().region()), f.digest(), f.revision(), f.leftOut(),
                         together -> together.with(f.policy())));

@@ -65,7 +65,7 @@ public final class Regions {
                     .filter(v -> own.filter(mine -> ahead(state, region, mine, target, v)).isEmpty())
                     .ifPresent(v -> others.computeIfAbsent(v, first -> new ArrayList<>()).add(target.region()));
         }
-        return others.entrySet().stream().max(Comparator.comparing(entry -> entry.getValue().size()))
+        return others.entrySet().stream().max(Comparator.comparingInt(entry -> entry.getValue().size()))
                 .map(most -> new Conflict(model, own, most.getKey(), most.getValue()));
     }
 

@@ -104,6 +104,7 @@ class TransportContractTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void all_requests_of_a_connection_see_one_connection_object_and_its_end_is_told() {
         List<Connection> seen = Collections.synchronizedList(new ArrayList<>());
         CompletableFuture<Connection> closed = new CompletableFuture<>();
@@ -279,6 +280,7 @@ class TransportContractTest {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void a_newer_connection_of_a_sender_ends_the_older_and_is_served_only_after_its_end_was_told() {
         List<String> events = Collections.synchronizedList(new ArrayList<>());
         List<Connection> served = Collections.synchronizedList(new ArrayList<>());

@@ -137,6 +137,7 @@ public final class OipTensors implements AutoCloseable {
             return read;
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private Tensor finish() throws IOException, InferenceException {
             if (name == null || datatype == null || shape == null) {
                 throw fault(where + " needs name, datatype and shape");

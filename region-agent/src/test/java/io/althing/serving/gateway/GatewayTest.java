@@ -29,6 +29,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -308,7 +309,7 @@ class GatewayTest {
         try (var caller = new Socket(InetAddress.getLoopbackAddress(), bed.port())) {
             caller.getOutputStream().write(("POST /v2/models/digits/infer HTTP/1.1\r\nHost: gateway\r\n"
                     + "Connection: close\r\nx-office: M\u00fcnchen\r\nContent-Length: " + GatewayBed.BODY.length()
-                    + "\r\n\r\n" + GatewayBed.BODY).getBytes(encoding));
+                    + "\r\n\r\n" + GatewayBed.BODY).getBytes(Charset.forName(encoding)));
             assertThat(new String(caller.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                     .contains("\"model_version\":\"v2\"");
         }

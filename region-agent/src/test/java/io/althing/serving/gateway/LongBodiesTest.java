@@ -31,6 +31,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -181,7 +182,8 @@ class LongBodiesTest {
                 + "{'name':'b','shape':[1],'datatype':'INT64','data':[3]},"
                 + "{'datatype':'INT64', 'data': [4],'name':'c','shape':[1]}]}";
 
-        assertThat(OipReader.request(OipMessage.json(body.replace('\'', '"').getBytes(encoding))).question().inputs())
+        assertThat(OipReader.request(OipMessage.json(body.replace('\'', '"').getBytes(Charset.forName(encoding))))
+                .question().inputs())
                 .map(tensor -> Arrays.toString(((Tensor.Longs) tensor).values()))
                 .containsExactly("[1, 2]", "[3]", "[4]");
     }
