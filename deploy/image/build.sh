@@ -46,6 +46,8 @@ make_base() {
     if type -P bwrap >/dev/null; then take "$(type -P bwrap)"; fi
     find "$root/java" -name '*.so' -o -name java -type f | while read -r library; do take "$library"; done
     find "$release/lib/native" -name '*.so' -exec ldd {} + | sed -n 's|.*=> \(/[^ ]*\) (.*|\1|p' | sort -u | while read -r library; do take "$library"; done
+    # without it the loader finds no library outside its own folders, such as that of a newer GCC under /opt
+    [ ! -f /etc/ld.so.cache ] || cp /etc/ld.so.cache "$root/etc"
     for library in /usr/lib/locale/C.[uU]*; do [ ! -d "$library" ] || cp -R --parents "$library" "$root"; done
     base=althing-base:local
     tar --owner=0 --group=0 -C "$root" -c . | docker import --change 'ENV JAVA_HOME=/java PATH=/usr/local/bin:/usr/bin' - "$base" >/dev/null
