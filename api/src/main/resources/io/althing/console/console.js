@@ -371,12 +371,16 @@ async function unseenLoss(button) {
 const named = words => words?.match(/As of now that is (\S+):/)?.[1];
 
 // The newest version may by now be another, such as somebody's fix. It is urgent, so it waits only a moment for the page.
-async function unseenVersion({dataset: {post, body}}) {
+// A request that names its version passes the guards against a second rollback, and one that names none takes whatever is the newest.
+async function unseenVersion({dataset: {post, body, what}}) {
   if (!post.endsWith('/rollback') || JSON.parse(body).version) return undefined;
   const shown = named(dialog.querySelector('#ask-what').textContent);
-  const now = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, 1000))?.what ?? lastPreview;
+  const fresh = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, shown ? 1000 : PATIENCE))?.what;
+  const now = fresh ?? lastPreview;
   lastPreview = now;
-  return named(now) && named(now) !== shown ? `By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}` : undefined;
+  if (named(now)) return named(now) === shown ? undefined : `By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}`;
+  if (shown) return fresh && !sent.unsettled ? `This has changed since you opened the dialog. ${fresh}` : undefined;
+  return fresh ? undefined : `Nothing was sent, since this node does not say which version is the newest. ${now ?? what}`;
 }
 
 // Pauses run out and windows open without a new revision of the rollout, and a person's word then holds for other regions.

@@ -53,6 +53,17 @@ class RollbackDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
+    void a_dialog_that_names_no_version_sends_nothing_unless_the_node_says_what_is_the_newest() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        v3IsRolledBack();
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        browser.value("const real = fetch; window.fetch = (to, how) => (window.posted ||= how.body,"
+                + " document.querySelector('#ask-ok').disabled ? Promise.reject() : real(to, how)); true");
+        confirmUntil("ask.innerText.includes('Nothing was sent')");
+        assertThat(browser.value("window.posted === undefined").asBoolean()).isTrue();
+    }
+
+    @Test
     void once_the_newest_version_is_gone_the_served_one_is_named_and_needs_its_own_reason() throws Exception {
         v2FollowsV1AndV3FollowsV2();
         v3IsRolledBack();

@@ -50,7 +50,7 @@ class StaleDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
-    void a_version_that_a_colleague_aborted_behind_the_dialog_is_quarantined() throws Exception {
+    void a_version_that_a_colleague_aborted_behind_the_dialog_can_be_quarantined_there() throws Exception {
         Moves.register(region, Town.V3);
         var id = new RolloutId(Moves.rollOut(region, Town.V3, "[\"eu-west\"]", Town.EU, 0).replaceFirst(".*/", ""));
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
@@ -58,8 +58,11 @@ class StaleDialogTest extends RollbackDialogSetUp {
         Moves.confirm(region, Town.EU);
         browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000); true");
 
+        confirmUntil("ask.innerText.includes('has changed since you opened')");
+        assertThat(browser.value("ask.innerText").asText()).contains("would be refused");
+        confirmUntil("document.querySelector('#ask-ok').textContent === 'Quarantine'");
         browser.type("#ask-words", "harm");
-        confirmUntil("ask.innerText.includes('v3 is rolled back')");
+        confirmUntil("document.body.innerText.includes('quarantined') && !" + FAULT);
 
         assertThat(region.as(Town.OPERATOR).get("/v1/models/digits/versions/v3").body()).contains("harm");
     }
