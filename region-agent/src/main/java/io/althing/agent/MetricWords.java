@@ -27,17 +27,22 @@ final class MetricWords {
     /** What each metric shows and how sure that is, the surest harm first, then what else was seen; as many as fit after the caveat. */
     static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
-                .sorted(Comparator.comparing(AgentStatus.Metric::failed).thenComparing(Signals::worse)
+                .sorted(Comparator.comparing(MetricWords::decides).thenComparing(AgentStatus.Metric::failed).thenComparing(Signals::worse)
                         .thenComparing(Signals::large).reversed())
                 .flatMap(metric -> metric.effect().stream()
                         .map(effect -> (Signals.aheadOfInterval(metric)
                                 ? estimate(metric.rule(), effect)
                                 : difference(metric.rule(), effect))
                                 + (Signals.unsettled(metric) ? ", too few users to tell" : "")
-                                + (Signals.diluted(metric) ? " on average over the whole rollout" : "")));
+                                + (Signals.diluted(metric) ? " on average over the whole rollout" : "")
+                                + (decides(metric) ? "" : ", shown only")));
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
+    }
+
+    private static boolean decides(AgentStatus.Metric metric) {
+        return metric.rule().mode() != MetricRule.Mode.DRY_RUN;
     }
 
     /** Without users of the stable version, nothing is compared any more. */

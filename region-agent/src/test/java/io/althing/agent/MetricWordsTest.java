@@ -69,6 +69,18 @@ class MetricWordsTest {
         return MetricWords.figures(Optional.empty(), metrics, Optional.empty());
     }
 
+    @Test
+    void a_dry_run_comes_after_the_metrics_that_decide_and_is_marked() {
+        var rule = new MetricRule("clicked", MetricRule.Kind.RATE, Optional.empty(), MetricRule.Bad.INCREASE,
+                Optional.empty(), Optional.empty(), Optional.empty(), BigDecimal.ONE, Optional.empty(),
+                MetricRule.Mode.DRY_RUN);
+        AgentStatus.Metric bad = errors("clicked", 20, points(1), Optional.empty());
+
+        assertThat(figures(List.of(new AgentStatus.Metric(rule, bad.counts(), bad.effect(), true),
+                errors("error_rate", 0.4, points(1), Optional.empty()))))
+                .matches("error_rate [^;]*\\); clicked .*, shown only");
+    }
+
     @ParameterizedTest
     @CsvSource({"1.6, true", "0.4, false"})
     void an_estimate_beyond_its_margin_is_named_beside_the_proof(double points, boolean named) {
