@@ -1,5 +1,6 @@
 package io.althing.policy;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,12 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.LoadSettingsBuilder;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
 import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
@@ -121,10 +127,20 @@ public final class YamlText {
 
     private static void needShallow(Iterable<Event> events) {
         int depth = 0;
+        // by their depth; the reader never ends on a mapping that merges itself
+        Map<Anchor, Integer> open = new HashMap<>();
         for (Event event : events) {
-            switch (event.getEventId()) {
-                case MappingStart, SequenceStart -> depth++;
-                case MappingEnd, SequenceEnd -> depth--;
+            switch (event) {
+                case AliasEvent alias when open.containsKey(alias.getAlias()) ->
+                    throw new YamlEngineException("a list or an object contains itself, by *" + alias.getAlias().getValue() + " in line "
+                            + alias.getStartMark().map(mark -> mark.getLine() + 1).orElse(0)
+                            + "; remove or rename its anchor");
+                case CollectionStartEvent start -> {
+                    int inside = ++depth;
+                    start.getAnchor().ifPresent(anchor -> open.put(anchor, inside));
+                }
+                case CollectionEndEvent end -> open.values().remove(depth--);
+                case ScalarEvent scalar -> scalar.getAnchor().ifPresent(open::remove);
                 default -> {
                 }
             }

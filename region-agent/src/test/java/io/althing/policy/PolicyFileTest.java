@@ -277,8 +277,8 @@ class PolicyFileTest {
             '' | does not hold a policy
             'just text' | does not hold a policy
             'kind: Policy' | must be RegionPolicy, GlobalPolicy or Rollout
-            '&a [*a]' | does not hold a policy
-            'x: &a [*a]' | nested too deeply
+            '&a [*a]' | contains itself
+            'x: &a [*a]' | contains itself
             """)
     void what_is_no_policy_at_all_is_said_in_one_sentence(String text, String problem) {
         assertThat(faults(text == null ? "" : text.replace("\\n", "\n"))).singleElement()
@@ -307,6 +307,13 @@ class PolicyFileTest {
                     fault -> assertThat(fault.problem()).isEqualTo(
                             "cannot be read: it is nested more than 100 levels deep"));
         }
+    }
+
+    @Test
+    void a_value_that_merges_itself_is_refused_and_one_that_merges_an_earlier_one_is_not() {
+        assertThat(faults("a: &x {b: 1}\nc: &x {<<: *x}")).singleElement()
+                .satisfies(fault -> assertThat(fault.problem()).contains("*x in line 2", "remove or rename"));
+        assertThat(YamlText.compose("good", "a: &x {b: &x {c: 1}, d: {<<: *x}}\ne: &y [1]\nf: [*y]")).hasSize(1);
     }
 
     @Test
