@@ -27,8 +27,8 @@ public final class JsonNodes {
     /** What YAML 1.1 or 1.2 may read as a truth value, nothing, a number or a time (yaml.org/type). */
     private static final Pattern NO_TEXT = Pattern.compile("(?i)y|n|yes|no|on|off|true|false|null|~|=|<<"
             + "|[-+]?([.\\d][\\d_.:]*(e[-+]?\\d+)?|0[box][\\da-f_]+|\\.inf|\\.nan)|\\d{4}-\\d\\d?-\\d.*");
-    /** Line breaks to readers of YAML 1.1, such as PyYAML, and letters to the writer. */
-    private static final Pattern OLD_BREAK = Pattern.compile("[\\u0085\\u2028\\u2029]");
+    /** Letters to the writer, but line breaks or forbidden to readers of YAML 1.1, such as PyYAML. */
+    private static final Pattern UNESCAPED = Pattern.compile("[\\u007f\\u0085\\u2028\\u2029]");
 
     private JsonNodes() {}
 
@@ -62,7 +62,7 @@ public final class JsonNodes {
         var quoting = new StandardRepresenter(settings) {
             @Override
             protected Node representScalar(Tag tag, String text, ScalarStyle style) {
-                if (OLD_BREAK.matcher(text).find()) {
+                if (UNESCAPED.matcher(text).find()) {
                     return super.representScalar(tag, text, ScalarStyle.DOUBLE_QUOTED);
                 }
                 boolean mistakable = tag.equals(Tag.STR) && NO_TEXT.matcher(text).matches();
@@ -70,7 +70,7 @@ public final class JsonNodes {
             }
         };
         String yaml = new Dump(settings, quoting).dumpToString(MAPPER.convertValue(value, Object.class));
-        return OLD_BREAK.matcher(yaml).replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)))
+        return UNESCAPED.matcher(yaml).replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)))
                 .replaceFirst("\n\\z", "");
     }
 

@@ -31,8 +31,8 @@ class JsonNodesTest {
     }
 
     @Test
-    void what_only_older_readers_of_yaml_take_for_a_line_break_is_escaped() {
-        for (String text : List.of("a\u0085b", "a\u2028b", "a \u2029 b")) {
+    void what_only_older_readers_of_yaml_refuse_or_take_for_a_line_break_is_escaped() {
+        for (String text : List.of("a\u0085b", "a\u2028b", "a\u007fb", "a \u2029 b")) {
             assertThat(JsonNodes.yaml(Map.of("description", text))).matches("description: \"[ -~]+\"");
         }
     }
