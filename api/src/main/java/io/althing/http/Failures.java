@@ -61,7 +61,13 @@ final class Failures {
         }
         Optional<Throwable> failure = Optional.ofNullable(context.failure());
         failure.ifPresent(f -> log(context, f));
-        return failure.map(Failures::problem).orElseGet(() -> status(context.statusCode(), context.request()));
+        return failure.map(f -> problem(context, f)).orElseGet(() -> status(context.statusCode(), context.request()));
+    }
+
+    /** A caller who has gone reads no answer, but its status is counted. */
+    static Problem problem(RoutingContext context, Throwable failure) {
+        boolean closed = context.response().closed() || cause(failure) instanceof HttpClosedException;
+        return closed && isGone(context, cause(failure)) ? Problem.of("bad-request", 400, "the connection broke off") : problem(failure);
     }
 
     static Problem problem(Throwable failure) {

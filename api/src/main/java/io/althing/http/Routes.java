@@ -242,7 +242,7 @@ public final class Routes {
     /** Answers with whatever the failure means. */
     public void fail(RoutingContext context, Throwable failure) {
         Failures.log(context, failure);
-        send(context, Failures.problem(failure));
+        send(context, Failures.problem(context, failure));
     }
 
     /** Answers with a problem. */

@@ -102,7 +102,6 @@ final class Transfers {
     }
 
     void send(Routes routes, RoutingContext context, Found file, String caching) {
-        // Vert.x throws a NullPointerException if it is to send a file on a closed connection
         if (context.response().closed()) {
             routes.fail(context, new ClosedChannelException());
             return;
@@ -129,7 +128,7 @@ final class Transfers {
             response.end();
             return;
         }
-        response.sendFile(file.file().orElseThrow().toString(), range.map(ByteRange::first).orElse(0L), length)
+        sendFile(response, file.file().orElseThrow(), range.map(ByteRange::first).orElse(0L), length)
                 .onFailure(failure -> {
                     boolean unreadable = failure instanceof IOException && response.headWritten() && !response.closed();
                     routes.fail(context, failure);
@@ -138,5 +137,14 @@ final class Transfers {
                         request.connection().close();
                     }
                 });
+    }
+
+    /** Vert.x throws a NullPointerException if the connection has closed, which the response may not know yet. */
+    private static Future<Void> sendFile(HttpServerResponse response, Path file, long first, long length) {
+        try {
+            return response.sendFile(file.toString(), first, length);
+        } catch (NullPointerException closed) {
+            return Future.failedFuture(new ClosedChannelException().initCause(closed));
+        }
     }
 }
