@@ -67,7 +67,9 @@ final class Failures {
     /** A caller who has gone reads no answer, but its status is counted. */
     static Problem problem(RoutingContext context, Throwable failure) {
         boolean closed = context.response().closed() || cause(failure) instanceof HttpClosedException;
-        return closed && isGone(context, cause(failure)) ? Problem.of("bad-request", 400, "the connection broke off") : problem(failure);
+        return closed && isGone(context, cause(failure))
+                ? Problem.of("bad-request", 400, "the connection broke off")
+                : problem(failure);
     }
 
     static Problem problem(Throwable failure) {

@@ -27,7 +27,8 @@ final class MetricWords {
     /** What each metric shows and how sure that is, the surest harm first, then what else was seen; as many as fit after the caveat. */
     static String figures(Optional<String> caveat, List<AgentStatus.Metric> metrics, Optional<String> more) {
         Stream<String> seen = metrics.stream()
-                .sorted(Comparator.comparing(MetricWords::decides).thenComparing(AgentStatus.Metric::failed).thenComparing(Signals::worse)
+                .sorted(Comparator.comparing(MetricWords::decides).thenComparing(AgentStatus.Metric::failed)
+                        .thenComparing(Signals::worse)
                         .thenComparing(Signals::large).reversed())
                 .flatMap(metric -> metric.effect().stream()
                         .map(effect -> (Signals.aheadOfInterval(metric)

@@ -132,9 +132,10 @@ public final class YamlText {
         for (Event event : events) {
             switch (event) {
                 case AliasEvent alias when open.containsKey(alias.getAlias()) ->
-                    throw new YamlEngineException("a list or an object contains itself, by *" + alias.getAlias().getValue() + " in line "
-                            + alias.getStartMark().map(mark -> mark.getLine() + 1).orElse(0)
-                            + "; remove or rename its anchor");
+                    throw new YamlEngineException(
+                            "a list or an object contains itself, by *" + alias.getAlias().getValue() + " in line "
+                                    + alias.getStartMark().map(mark -> mark.getLine() + 1).orElse(0)
+                                    + "; remove or rename its anchor");
                 case CollectionStartEvent start -> {
                     int inside = ++depth;
                     start.getAnchor().ifPresent(anchor -> open.put(anchor, inside));
