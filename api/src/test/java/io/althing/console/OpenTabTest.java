@@ -227,10 +227,11 @@ class OpenTabTest {
         browser.press("Emergency rollback");
         browser.type("#ask-words", "harm");
 
-        browser.value("window.fetch = () => Promise.reject(); true");
+        browser.value("const plain = fetch; window.answer = () => Promise.reject();"
+                + " window.fetch = async (to, how) => how.method === 'POST' ? answer() : plain(to, how); true");
         browser.press("Emergency rollback");
         browser.await(fault);
-        browser.value("window.fetch = async () => Response.json({detail: 'not now'}, {status: 409}); true");
+        browser.value("window.answer = () => Response.json({detail: 'not now'}, {status: 409}); true");
         browser.type("#ask-words", "more harm");
         browser.press("Emergency rollback");
         browser.await(fault + ".includes('not now')");
