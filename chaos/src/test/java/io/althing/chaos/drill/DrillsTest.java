@@ -2,8 +2,12 @@ package io.althing.chaos.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.chaos.cluster.LoopbackCluster;
+import io.althing.chaos.cluster.Waiting;
+import io.althing.client.ApiRequest;
 import io.althing.files.Trees;
+import io.althing.registry.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -48,6 +52,12 @@ class DrillsTest {
     @Order(1)
     void an_idle_cluster_writes_no_audit_entry() throws Exception {
         LoopbackCluster cluster = running.orElseThrow();
+        Waiting.until("the election and the feature level are in the log", LoopbackCluster.STARTING, () -> {
+            JsonNode status = cluster.admin().need(ApiRequest.get("/v1/cluster")).json();
+            return status.path("featureLevel").asInt() == FeatureLevel.ofBuild()
+                    && cluster.admin().need(ApiRequest.get("/v1/audit/entries")).json().toString()
+                            .contains(" in term " + status.path("term").asLong());
+        });
         long before = cluster.awaitEqualIndex().getFirst().auditSize();
         TimeUnit.SECONDS.sleep(3);
         assertThat(cluster.awaitEqualIndex().getFirst().auditSize()).isEqualTo(before);
