@@ -281,7 +281,8 @@ final class RolloutCommands {
                 seen.or(() -> Optional.of(before.path("rollout").path("revision").asLong())));
         if (before.has("waivable")) {
             cluster.progress(before.path("waivable").isEmpty()
-                    ? "no region has an open question, so none goes on without evidence; one that has had a setback asks again"
+                    ? "no region goes on without evidence. If one has asked, the canary has got worse since, there or in another region,"
+                            + " and it asks again. Before you answer, read: althing rollout show " + rollout
                     : "going on without evidence: " + Views.join(before.path("waivable")));
         }
         return exit;

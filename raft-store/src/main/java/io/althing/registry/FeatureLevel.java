@@ -205,7 +205,10 @@ public final class FeatureLevel {
      * as one, and a region may ask again as soon as it has confirmed its monitoring. */
     public static final int PROVEN_UNWAIVED = 41;
 
-    private static final int OF_BUILD = Math.max(PROVEN_UNWAIVED, CommandRules.newest(Command.class));
+    /** From this level on, a region's failed analysis outdates the open questions of the others. */
+    public static final int HARM_UNWAIVED = 42;
+
+    private static final int OF_BUILD = Math.max(HARM_UNWAIVED, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

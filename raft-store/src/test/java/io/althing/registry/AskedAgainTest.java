@@ -166,6 +166,26 @@ class AskedAgainTest {
     }
 
     @Test
+    void a_waiver_answers_no_question_that_is_older_than_another_regions_harm() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.advance(id, Town.US);
+        town.confirmAll();
+        var few = new Command.ReportFinding(id, Town.US, Finding.INCONCLUSIVE, "few", Town.signed(Town.US));
+        town.does(Town.agent(Town.US), few);
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
+        town.passes(30_000);
+
+        goesOn(town, id);
+        assertThat(town.part(id, Town.US).excused()).isFalse();
+
+        town.does(Town.agent(Town.US), few);
+        goesOn(town, id);
+        assertThat(town.part(id, Town.US).excused()).isTrue();
+    }
+
+    @Test
     void a_cluster_at_an_earlier_level_asks_a_person_once_in_a_rollout() {
         Town town = Town.old(p -> p, g -> g);
         for (int level = FeatureLevel.FIRST + 1; level < FeatureLevel.REACH; level++) {

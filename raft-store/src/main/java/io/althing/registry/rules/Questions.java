@@ -143,8 +143,14 @@ public final class Questions {
                 new Question(event.rollout(), event.region(), part.step(), event.finding(), Optional.empty())));
     }
 
-    static void outdated(Draft draft, Event.FindingReported event) {
-        String key = Table.key(event.rollout(), event.region());
+    /** Whoever answers such a question may not know of the harm that another region has found since. */
+    static void outdatedByHarm(Draft draft, RolloutId rollout) {
+        draft.all(Table.QUESTIONS, rollout + "/").stream().filter(question -> question.measuresUntil().isEmpty())
+                .forEach(question -> outdated(draft, rollout, question.region()));
+    }
+
+    static void outdated(Draft draft, RolloutId rollout, Region region) {
+        String key = Table.key(rollout, region);
         draft.get(Table.QUESTIONS, key).ifPresent(q -> draft.put(Table.QUESTIONS, key,
                 new Question(q.rollout(), q.region(), q.step(), Finding.SETBACK, q.measuresUntil())));
     }

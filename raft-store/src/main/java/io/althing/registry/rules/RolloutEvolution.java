@@ -176,7 +176,7 @@ final class RolloutEvolution {
             Questions.asked(draft, e);
         } else if (e.finding() == Finding.SETBACK || (e.effect() == Event.FindingEffect.POSTPONED
                 && FeatureLevel.agreed(draft) >= FeatureLevel.IDLE_STEPS)) {
-            Questions.outdated(draft, e);
+            Questions.outdated(draft, e.rollout(), e.region());
         } else if (e.effect() != Event.FindingEffect.POSTPONED) {
             part(draft, e.rollout(), e.region(), p -> p.found(e.finding(), at.index()));
         }
@@ -269,11 +269,15 @@ final class RolloutEvolution {
     }
 
     static void back(Draft draft, Event.RegionRolledBack e, Applied at) {
+        boolean failedBefore = failedThere(draft, e);
         part(draft, e.rollout(), e.region(), p -> p.back(e.why(), e.gradual(),
                 e.watching() ? RegionRollout.Recovery.WATCHING : unwatched(draft, p), e.check(), at.index()));
         if (FeatureLevel.agreed(draft) >= FeatureLevel.AS_SEEN) {
             draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> r.state().analysed())
                     .ifPresent(r -> draft.put(Table.ROLLOUTS, r.id().value(), r.in(r.state(), r.why(), at.index())));
+        }
+        if (FeatureLevel.agreed(draft) >= FeatureLevel.HARM_UNWAIVED && !failedBefore && failedThere(draft, e)) {
+            Questions.outdatedByHarm(draft, e.rollout());
         }
         draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> e.watching() || failedThere(draft, e))
                 .ifPresent(r -> draft.update(Table.SERVED, Table.key(r.model(), e.region(), r.version()),
