@@ -191,17 +191,20 @@ let pressed;
 let pressedBy;
 let sent = {};
 let shownEnds;
-let lastPreview;
+// the page as the node last made it for the open dialog, behind which the shown one stands still
+let lastPage;
+
+const previewIn = (page, {post, body}) => page?.querySelector(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`)?.dataset.what;
 
 // The page may have stood still, behind another dialog or in a hidden tab. Other buttons check that when they are confirmed.
 async function renewPreview({post, body}, request) {
   if (!post.endsWith('/stop') && !post.endsWith('/rollback')) return;
   const page = await pageNow(PATIENCE);
   if (!page?.querySelector('#ask') || sent !== request) return;
-  const now = page.querySelector(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`)?.dataset.what;
+  lastPage = page;
+  const now = previewIn(page, {post, body});
   const what = dialog.querySelector('#ask-what');
   // another version than the reader has seen needs a question, which the confirmation asks
-  lastPreview = now;
   if (named(now) && named(now) !== named(what.textContent)) return;
   if (now !== what.textContent) offerVersions({what: now});
   what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
@@ -211,7 +214,7 @@ function ask(button, reason = '') {
   pressed = button;
   pressedBy = document.querySelector('.who').textContent;
   sent = {};
-  lastPreview = undefined;
+  lastPage = undefined;
   renewPreview(button.dataset, sent);
   dialog.querySelector('#ask-title').textContent = button.textContent;
   dialog.querySelector('#ask-what').textContent = button.dataset.what ?? '';
@@ -242,17 +245,18 @@ function subjectOf({version: path, post, body}) {
   return [model ?? ownModel, ownVersion ?? JSON.parse(body || '{}').version ?? version].filter(Boolean).join(' ');
 }
 
-const servedButtons = (page = content) => [...page.querySelectorAll('td .stop[data-post$="/rollback"]:not([data-beyond])')];
+const presentButtons = selector => [...(lastPage ?? content).querySelectorAll(selector)];
+const servedButtons = () => presentButtons('td .stop[data-post$="/rollback"]:not([data-beyond])');
 
 // The button for a version of which a refusal says that it is rolled back, but not quarantined.
-function quarantineButtons(refusal, page = content) {
-  return [...page.querySelectorAll('td button[data-post$="/rollback"]:not(.stop)')]
+function quarantineButtons(refusal) {
+  return presentButtons('td button[data-post$="/rollback"]:not(.stop)')
     .filter(button => refusal.includes(` ${JSON.parse(button.dataset.body).version} is already rolled back or stopped`));
 }
 
 // Copies of the buttons that stop the model only in these regions; without regions, of the one for all.
 function stopButtons(within) {
-  return [...content.querySelectorAll('button[data-post$="/stop"]:enabled')].filter(button => {
+  return presentButtons('button[data-post$="/stop"]:enabled').filter(button => {
     const {regions} = JSON.parse(button.dataset.body);
     return within ? regions?.every(region => within.includes(region)) : !regions;
   }).map(button => Object.assign(button.cloneNode(true), {otherRegions: within?.filter(region => !JSON.parse(button.dataset.body).regions.includes(region))}));
@@ -371,16 +375,18 @@ async function unseenLoss(button) {
 const named = words => words?.match(/As of now that is (\S+):/)?.[1];
 
 // The newest version may by now be another, such as somebody's fix. It is urgent, so it waits only a moment for the page.
-// A request that names its version passes the guards against a second rollback, and one that names none takes whatever is the newest.
+// A node may be behind without knowing it, so the request always names a version that the reader has seen.
 async function unseenVersion({dataset: {post, body, what}}) {
   if (!post.endsWith('/rollback') || JSON.parse(body).version) return undefined;
   const shown = named(dialog.querySelector('#ask-what').textContent);
-  const fresh = (await buttonNow(`[data-post="${post}"][data-body="${CSS.escape(body)}"]`, shown ? 1000 : PATIENCE))?.what;
-  const now = fresh ?? lastPreview;
-  lastPreview = now;
+  const request = sent;
+  const page = await pageNow(shown ? 1000 : PATIENCE);
+  const fresh = previewIn(page, {post, body});
+  if (fresh && sent === request) lastPage = page;
+  const now = fresh ?? previewIn(lastPage, {post, body});
   if (named(now)) return named(now) === shown ? undefined : `By now this takes back ${named(now)}${shown ? `, not ${shown}` : ''}. ${now}`;
   if (shown) return fresh && !sent.unsettled ? `This has changed since you opened the dialog. ${fresh}` : undefined;
-  return fresh ? undefined : `Nothing was sent, since this node does not say which version is the newest. ${now ?? what}`;
+  return fresh ?? `This node does not say which version is the newest. ${now ?? what}`;
 }
 
 // Pauses run out and windows open without a new revision of the rollout, and a person's word then holds for other regions.
@@ -428,7 +434,6 @@ async function send() {
   if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
-  // a node may be behind without knowing it, and the leader would then choose a version that this page has never shown
   const emergency = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version;
   const unsure = emergency && (!silence.hidden || content.querySelector('#cut-off .band'));
   const version = emergency && named(dialog.querySelector('#ask-what').textContent);
@@ -454,7 +459,8 @@ async function send() {
     offerVersions({what: what.textContent});
     const doubt = !sent.unsettled ? '' : version ? 'Your earlier try may have taken effect; then "Cancel" does not undo it. '
       : 'Your earlier try may have taken effect and caused this; then "Cancel" does not undo it, and the same request changes nothing more. ';
-    fault.textContent = `${doubt}Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`;
+    fault.textContent = doubt + (!emergency || named(news) ? `Cancel, or press again to ${starts ? 'roll it out' : 'do it'} all the same`
+      : `Nothing was sent${doubt && ' now'}${dialog.querySelector('#ask-versions > *') ? '. Choose one of the buttons above, or cancel' : ''}`);
     // screen readers announce only the alert
     fault.prepend(Object.assign(document.createElement('span'), {className: 'visually-hidden', textContent: `${news} `}));
     lock(false);
@@ -468,8 +474,6 @@ async function send() {
   if (sent === request) fault.textContent = '';
   // a proxy's login page comes with 200, too
   const said = await answer?.json().catch(() => undefined);
-  const unnamedIsGone = emergency && said?.rule === 'rolled-back-already';
-  const page = unnamedIsGone ? await pageNow(1000) : undefined;
   const before = request.unsettled && rolledBackBefore(post, said, JSON.parse(body));
   const done = before || (answer?.ok && said);
   const outcome = before || (done && takenBack(post, said, JSON.parse(body), button));
@@ -494,8 +498,9 @@ async function send() {
     fault.textContent = failure(answer, said, sent.unsettled);
     sent.unsettled ||= leavesOpen(answer, said) && sent.key;
     if (said?.detail?.includes('To serve nothing: ')) offerVersions({what: said.detail});
-    if (said?.rule === 'which-version') fault.textContent += '. Or cancel, and press "Roll back" beside that version';
-    if (unnamedIsGone) offerServed(said.detail, page);
+    if (emergency && said?.rule === 'rolled-back-already') {
+      fault.textContent = fault.textContent.replace(/(\. If another version does harm|; to take ).*|$/, '. If another version does harm, cancel and press "Roll back" beside it');
+    }
   } else if (outcome) {
     await confirmed(outcome, sent);
   } else if (!starts && request.unsettled === request.key) {
@@ -506,24 +511,6 @@ async function send() {
     finish();
     if (starts) location.href = `/console/rollouts/${said.id}`; else await show();
   }
-}
-
-// The node takes back no second version unless it is named. Asking anew empties the reason, so pressing twice does not name it either.
-function offerServed(refusal, page) {
-  const [quarantine] = quarantineButtons(refusal, page?.querySelector('#ask') ? page : content);
-  if (quarantine) {
-    ask(quarantine);
-    dialog.querySelector('#ask-fault').textContent = refusal.replace(/\. To quarantine it: .*/,
-      '. To quarantine it, say why and press "Quarantine". If another version does harm, cancel and press "Roll back" beside that');
-    return;
-  }
-  const buttons = servedButtons();
-  const only = buttons.length === 1 && JSON.parse(buttons[0].dataset.body).version;
-  const offered = only && !refusal.includes(` ${only} is already`) && servedButtons(page).some(now => now.dataset.body === buttons[0].dataset.body);
-  if (offered) ask(buttons[0]);
-  dialog.querySelector('#ask-fault').textContent = refusal.replace(/(\. If another version does harm|; to take ).*|$/, offered
-    ? `. Regions serve ${only}: if that does harm too, say why and press "Roll back"`
-    : buttons.length ? '. If another version does harm, cancel and press "Roll back" beside it' : '');
 }
 
 // Closing the dialog does not take the request back, so whoever did must still learn what came of it.

@@ -220,26 +220,6 @@ class OpenTabTest {
     }
 
     @Test
-    void a_dialog_still_tells_of_a_try_without_an_answer_when_another_reason_is_refused() throws Exception {
-        String fault = "document.querySelector('#ask-fault').textContent";
-        region.as(Town.OPERATOR).post("/v1/models", "{\"model\": \"fraud\"}");
-        signInTo("/console/models/fraud");
-        browser.press("Emergency rollback");
-        browser.type("#ask-words", "harm");
-
-        browser.value("const plain = fetch; window.answer = () => Promise.reject();"
-                + " window.fetch = async (to, how) => how.method === 'POST' ? answer() : plain(to, how); true");
-        browser.press("Emergency rollback");
-        browser.await(fault);
-        browser.value("window.answer = () => Response.json({detail: 'not now'}, {status: 409}); true");
-        browser.type("#ask-words", "more harm");
-        browser.press("Emergency rollback");
-        browser.await(fault + ".includes('not now')");
-
-        assertThat(browser.value(fault).asText()).contains("earlier try may have taken effect");
-    }
-
-    @Test
     void a_page_is_renewed_around_a_field_in_which_a_day_is_half_typed() throws Exception {
         signInTo("/console/rollouts");
         browser.value("document.querySelector('[name=since]').focus()");

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RollbackDialogTest extends RollbackDialogSetUp {
     @Test
     void a_version_that_arrives_behind_the_dialog_is_taken_back_only_at_a_second_press() throws Exception {
+        Moves.replace(region, Town.V2, Town.EU);
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         changesGet("keys.length === 1 ? Promise.reject() : plain(to, how)");
         confirmUntil("ask.innerText.includes('may have taken effect')");
@@ -64,19 +65,28 @@ class RollbackDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
-    void once_the_newest_version_is_gone_the_served_one_is_named_and_needs_its_own_reason() throws Exception {
+    void a_node_that_is_behind_is_sent_no_rollback_that_leaves_the_version_to_the_leader() throws Exception {
         v2FollowsV1AndV3FollowsV2();
         v3IsRolledBack();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
-        browser.press("Roll back v2");
-        browser.await("ask.innerText.includes('v2 is taken back')");
+        changesGet("Promise.reject()");
+        confirmUntil(ANSWERED);
+        assertThat(browser.value("keys.length").asInt()).isZero();
+        assertThat(browser.value(FAULT).asText()).contains("Nothing was sent");
+    }
+
+    @Test
+    void once_the_newest_version_is_gone_the_served_one_is_named_and_needs_its_own_press() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        v3IsRolledBack();
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         confirmUntil(ANSWERED);
         assertThat(browser.value("ask.innerText").asText())
-                .contains("v3 is already rolled back", "v2 is taken back").doesNotContain("althing rollback");
-        assertThat(browser.value("ask.querySelector('form').checkValidity()").asBoolean()).isFalse();
+                .contains("v3 is already rolled back", "Choose one of the buttons").doesNotContain("althing rollback");
+        assertThat(serves(Town.EU, Town.V2)).isTrue();
 
-        browser.type("#ask-words", "v2 is wrong, too");
+        browser.press("Roll back v2");
+        browser.await("ask.innerText.includes('v2 is taken back')");
         confirmUntil("ask.innerText.includes('will not be served in eu-west')");
         assertThat(serves(Town.EU, Town.V1)).isTrue();
     }
@@ -185,8 +195,7 @@ class RollbackDialogTest extends RollbackDialogSetUp {
     void the_emergency_rollback_leads_to_the_quarantine_of_a_version_that_has_left_its_region() throws Exception {
         Moves.takeBackInOneRegion(region, Town.V3, Town.AP);
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
-        confirmUntil("document.querySelector('#ask-ok').textContent === 'Quarantine'");
-        browser.type("#ask-words", "harm");
+        browser.press("Quarantine v3");
         confirmUntil("document.querySelector('[data-post$=\"/v3/lift-quarantine\"]')");
     }
 
@@ -282,7 +291,7 @@ class RollbackDialogTest extends RollbackDialogSetUp {
 
     @Test
     void a_region_without_a_quorum_sends_the_person_to_another_one() throws Exception {
-        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
         changesGet("Response.json({detail: 'no leader is known'}, {status: 503})");
         confirmUntil(ANSWERED);
         assertThat(browser.text()).contains("no leader is known", "console of another region")

@@ -19,12 +19,11 @@ class StaleDialogTest extends RollbackDialogSetUp {
         press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
         region.as(Town.OPERATOR).post("/v1/models/digits/stop", "{\"reason\": \"harm\"}");
         List.of(Town.AP, Town.EU).forEach(place -> Moves.confirm(region, place));
-        changesGet(
-                "Response.json({rule: 'rolled-back-already', detail: 'digits v3 is already rolled back'}, {status: 409})");
         browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000); true");
         confirmUntil(ANSWERED);
 
-        assertThat(browser.value(FAULT).asText()).contains("v3 is already").doesNotContain("Regions serve");
+        assertThat(browser.value("ask.innerText").asText()).contains("no region is to serve")
+                .doesNotContain("Roll back v");
     }
 
     @Test
@@ -60,11 +59,10 @@ class StaleDialogTest extends RollbackDialogSetUp {
 
         confirmUntil("ask.innerText.includes('has changed since you opened')");
         assertThat(browser.value("ask.innerText").asText()).contains("would be refused");
-        confirmUntil("document.querySelector('#ask-ok').textContent === 'Quarantine'");
-        browser.type("#ask-words", "harm");
+        browser.press("Quarantine v3");
         confirmUntil("document.body.innerText.includes('quarantined') && !" + FAULT);
 
-        assertThat(region.as(Town.OPERATOR).get("/v1/models/digits/versions/v3").body()).contains("harm");
+        assertThat(region.as(Town.OPERATOR).get("/v1/models/digits/versions/v3").body()).contains("wrong answers");
     }
 
     @Test
@@ -104,6 +102,17 @@ class StaleDialogTest extends RollbackDialogSetUp {
         confirmUntil("!ask.open || ask.innerText.includes('Done')");
 
         assertThat(browser.text()).contains("perhaps by your earlier try");
+    }
+
+    @Test
+    void a_dialog_still_tells_of_a_try_without_an_answer_when_another_reason_is_refused() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Roll back");
+        changesGet("keys.length === 1 ? Promise.reject() : Response.json({detail: 'not now'}, {status: 409})");
+        confirmUntil(ANSWERED);
+        browser.type("#ask-words", "more harm");
+        confirmUntil(FAULT + ".includes('not now')");
+
+        assertThat(browser.value(FAULT).asText()).contains("earlier try may have taken effect");
     }
 
     @Test
