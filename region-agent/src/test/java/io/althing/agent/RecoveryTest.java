@@ -161,6 +161,35 @@ class RecoveryTest {
         assertThat(recovery.result(policy).orElseThrow().recovered()).isEqualTo(recovered);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, false", "560, true"})
+    void a_small_rate_without_a_margin_may_lose_half(long right, boolean recovered) {
+        RegionPolicy policy = JudgedUsers
+                .subject("{abTest: {}}", "{name: accuracy, kind: rate, bad: decrease, labelWindow: 1m}", "30s")
+                .policy();
+        var recovery = new Recovery(0, List.of(counts("accuracy", 20_000, 19_400)), window(20_000, 0, right));
+
+        assertThat(recovery.result(policy).orElseThrow().recovered()).isEqualTo(recovered);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"18, true", "980, false"})
+    void a_rate_without_a_margin_may_reach_its_slo(long errors, boolean recovered) {
+        RegionPolicy policy = JudgedUsers
+                .subject("{abTest: {}}", "{name: error_rate, kind: rate, bad: increase, slo: 0.001}", "30s").policy();
+        var recovery = new Recovery(0, List.of(counts("error_rate", 200_000, 20)), window(20_000, errors, 0));
+
+        assertThat(recovery.result(policy).orElseThrow().recovered()).isEqualTo(recovered);
+    }
+
+    @Test
+    void one_user_who_fails_is_no_recovery_and_one_who_is_served_gets_no_limit_above_all_users() {
+        assertThat(new Recovery(0, BASELINE, new ArmWindow(1, 1, List.of(), LabelCounts.NONE)).result(POLICY))
+                .isEmpty();
+        assertThat(finding(BASELINE, new ArmWindow(1, 0, List.of(), LabelCounts.NONE)).basis())
+                .startsWith("error_rate: 0.00 % bad of 1, 0.00 % before;");
+    }
+
     @Test
     void without_any_request_nobody_knows_whether_users_recovered() {
         assertThat(new Recovery(0, BASELINE, ArmWindow.EMPTY).result(POLICY)).isEmpty();

@@ -63,8 +63,8 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     }
 
     /**
-     * Compares each metric with its baseline. A rate is well if it is no worse than the baseline by more than {@code promoteWithin}, or five points
-     * without it; a latency or a mean if it is within {@code promoteWithin}, or half again as much.
+     * Compares each metric with its baseline. It is well if it is no worse than the baseline by more than {@code promoteWithin}, or by half
+     * without it; a rate then also if it meets its {@code slo}.
      * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out, and so is a
      * quantile or mean of fewer than {@value #ENOUGH} users, whose spread is unknown; if nobody remembers any
      * whose labels come within the window, errors may reach that margin or the {@code slo}, and nothing else is judged. Users are not well while more than one in twenty finds no room or gives up in the queue.
@@ -75,9 +75,8 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         if (!AnalysisSettings.judges(policy)) {
             return Optional.of(new RecoveryResult(true, "the policy has no metrics to judge by"));
         }
-        Figure room = rate("turned away", seen.visits().unanswered(), Math.max(1, seen.visits().arrivals()),
-                ArmCounts.NONE, DEFAULT_TOLERANCE);
-        if (!room.well()) {
+        if (rate("turned away", seen.visits().unanswered(), Math.max(1, seen.visits().arrivals()), ArmCounts.NONE,
+                DEFAULT_TOLERANCE).filter(room -> !room.well()).isPresent()) {
             return Optional.of(new RecoveryResult(false, seen.visits().unanswered() + " of " + seen.visits().arrivals()
                     + " users were turned away or gave up, since the version is overloaded"));
         }
@@ -100,9 +99,9 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         }
         if (words.isEmpty()
                 && Gating.metrics(policy).stream().allMatch(rule -> before(rule).isEmpty() || late(rule, policy))) {
-            Figure errors = errors(policy);
-            well = errors.well();
-            words.add(errors.words());
+            Optional<Figure> errors = errors(policy);
+            well = errors.filter(Figure::well).isPresent();
+            errors.map(Figure::words).ifPresent(words::add);
         }
         String rest = unjudged.isEmpty()
                 ? ""
@@ -119,44 +118,52 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
                 .isPresent();
     }
 
-    private Figure errors(RegionPolicy policy) {
+    private Optional<Figure> errors(RegionPolicy policy) {
         double allowed = Gating.metrics(policy).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS).findFirst()
                 .map(rule -> Math.max(tolerance(rule), rule.slo().orElse(BigDecimal.ZERO).doubleValue()))
                 .orElse(DEFAULT_TOLERANCE);
-        return figure("error_rate", seen.errors(), seen.requests(), 0,
-                allowed + STANDARD_ERRORS * rateError(allowed, seen.requests()));
+        return figure("error_rate", seen.errors(), seen.requests(), 0, allowed,
+                rateError(allowed, seen.requests()));
     }
 
     private Optional<Figure> rate(MetricRule rule) {
         long trials = Feed.trials(rule, seen);
-        return before(rule).filter(before -> trials > 0).map(before -> rate(rule.name(), Feed.harmful(rule, seen),
+        return before(rule).filter(before -> trials > 0).flatMap(before -> rate(rule.name(), Feed.harmful(rule, seen),
                 trials, before, tolerance(rule, before, trials)));
     }
 
     /** A margin in proportion to a rare event is next to nothing, so a few events are added to it. */
     private static double tolerance(MetricRule rule, ArmCounts baseline, long trials) {
-        if (rule.promoteWithin().filter(margin -> !(margin instanceof Boundary.Absolute)).isEmpty()) {
+        if (rule.promoteWithin().filter(Boundary.Absolute.class::isInstance).isPresent()) {
             return tolerance(rule);
         }
         boolean more = rule.bad() == MetricRule.Bad.INCREASE;
         double bad = baseline.bad() / (double) baseline.n();
         double before = more ? bad : 1 - bad;
-        return Math.min(DEFAULT_TOLERANCE,
-                Math.abs(limit(rule, before, more) - before) + STANDARD_ERRORS / baseline.n() + 1.0 / trials);
+        double toSlo = rule.slo().filter(slo -> rule.promoteWithin().isEmpty())
+                .map(slo -> (more ? 1 : -1) * (slo.doubleValue() - before)).orElse(0.0);
+        return Math.min(DEFAULT_TOLERANCE, Math.max(toSlo, Math.abs(limit(rule, before, more) - before))
+                + STANDARD_ERRORS / baseline.n() + 1.0 / trials);
     }
 
-    private static Figure rate(String name, long bad, long trials, ArmCounts baseline, double tolerance) {
+    private static Optional<Figure> rate(String name, long bad, long trials, ArmCounts baseline, double tolerance) {
         double before = baseline.bad() / (double) Math.max(1, baseline.n());
-        return figure(name, bad, trials, before, before + tolerance + STANDARD_ERRORS
-                * StrictMath.hypot(rateError(before, trials), rateError(before, baseline.n())));
+        return figure(name, bad, trials, before, tolerance,
+                StrictMath.hypot(rateError(before, trials), rateError(before, baseline.n())));
     }
 
-    private static Figure figure(String name, long bad, long trials, double before, double limit) {
+    /** Empty if the rate is beyond its tolerance, but the trials are so few that chance would explain any rate. */
+    private static Optional<Figure> figure(String name, long bad, long trials, double before, double tolerance,
+            double standardError) {
         double rate = bad / (double) trials;
-        return new Figure(rate <= limit,
-                String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before, at most %.2f %% is well",
-                        name, 100 * rate, trials, 100 * before, 100 * limit));
+        double limit = before + tolerance + STANDARD_ERRORS * standardError;
+        String words = String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before", name, 100 * rate, trials,
+                100 * before);
+        return limit < 1
+                ? Optional.of(new Figure(rate <= limit,
+                        words + String.format(Locale.ROOT, ", at most %.2f %% is well", 100 * limit)))
+                : Optional.of(new Figure(true, words)).filter(any -> rate <= before + tolerance);
     }
 
     private static double rateError(double rate, long trials) {
