@@ -1,18 +1,22 @@
 package io.althing.agent;
 
+import io.althing.canary.Check;
 import io.althing.canary.Effect;
 import io.althing.canary.StepStart;
 import io.althing.registry.MetricRule;
+import io.althing.registry.RegionPolicy;
 import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A metric's difference between the two versions, as people read it. */
-final class MetricWords {
+public final class MetricWords {
     /** The registry refuses the report of a passed step with more characters. */
     private static final int LONGEST = 1_000;
 
@@ -30,16 +34,27 @@ final class MetricWords {
                 .sorted(Comparator.comparing(MetricWords::decides).thenComparing(AgentStatus.Metric::failed)
                         .thenComparing(Signals::worse)
                         .thenComparing(Signals::large).reversed())
-                .flatMap(metric -> metric.effect().stream()
-                        .map(effect -> (Signals.aheadOfInterval(metric)
-                                ? estimate(metric.rule(), effect)
-                                : difference(metric.rule(), effect))
-                                + (Signals.unsettled(metric) ? ", too few users to tell" : "")
-                                + (Signals.diluted(metric) ? " on average over the whole rollout" : "")
-                                + (decides(metric) ? "" : ", shown only")));
+                .flatMap(metric -> figure(metric).stream());
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
+    }
+
+    /** The difference of each metric that has one at this check, by the metric's name, and without that name. */
+    public static Map<String, String> differences(RegionPolicy policy, Check check) {
+        var words = new HashMap<String, String>();
+        EvidenceReport.metrics(policy, check, List.of()).forEach(metric -> figure(metric).ifPresent(
+                figure -> words.put(metric.rule().name(), figure.substring(metric.rule().name().length() + 1))));
+        return words;
+    }
+
+    private static Optional<String> figure(AgentStatus.Metric metric) {
+        return metric.effect().map(effect -> (Signals.aheadOfInterval(metric)
+                ? estimate(metric.rule(), effect)
+                : difference(metric.rule(), effect))
+                + (Signals.unsettled(metric) ? ", too few users to tell" : "")
+                + (Signals.diluted(metric) ? " on average over the whole rollout" : "")
+                + (decides(metric) ? "" : ", shown only"));
     }
 
     private static boolean decides(AgentStatus.Metric metric) {

@@ -2,6 +2,7 @@ package io.althing.cli.canary;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.agent.MetricWords;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
@@ -78,7 +79,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         Check last = checks.close();
         PrintWriter out = spec.commandLine().getOut();
         if (!output.json() && rule.isEmpty()) {
-            end(out, settings, analysis.evidence());
+            end(out, settings, analysis.evidence(), MetricWords.differences(chosen, last));
         }
         out.flush();
         checks.shortened.ifPresent(row -> output.progress("warning: " + recording + ":" + row.line() + ": unit "
@@ -220,18 +221,17 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         }
     }
 
-    private static void end(PrintWriter out, CanarySettings settings, Evidence evidence) {
+    private static void end(PrintWriter out, CanarySettings settings, Evidence evidence,
+            Map<String, String> differences) {
         out.println();
         out.printf(Locale.ROOT, "%-20s %14s %14s   %s%n", "metric", "harm, 1 in", "safety, 1 in",
                 "effect (95 % at all checks)");
         for (MetricEvidence metric : evidence.metrics()) {
-            String effect = metric.effect().map(e -> String.format(Locale.ROOT, "%.5g (%.5g to %.5g)",
-                    e.estimateValue(), e.lowValue(), e.highValue())).orElse("–");
             out.printf(Locale.ROOT, "%-20s %14s %14s   %s%n", metric.metric(),
                     oneIn(Math.max(0,
                             metric.peak().rollback().toDouble() + Math.log(settings.weight(metric.metric())))),
-                    oneIn(metric.peak().promote().toDouble()),
-                    effect);
+                    metric.promote().isPresent() ? oneIn(metric.peak().promote().toDouble()) : "–",
+                    differences.getOrDefault(metric.metric(), "–"));
         }
     }
 

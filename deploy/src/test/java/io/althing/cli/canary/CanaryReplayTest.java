@@ -56,6 +56,19 @@ class CanaryReplayTest {
                 .isCloseTo(number(out, "(?:harm: 1 in|than 1 of) ([0-9.]+)"), within(2.0));
     }
 
+    @Test
+    void the_table_gives_a_rate_in_points_and_marks_a_large_loss_among_few_users() throws Exception {
+        Path recording = Files.writeString(directory.resolve("traffic.csv"), Recording.HEADER + "\n"
+                + "1,,canary,error_rate,1\n" + "1,,canary,error_rate,0\n".repeat(2)
+                + "1,,stable,error_rate,0\n".repeat(3));
+        StringWriter out = new StringWriter();
+
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(recording.toString(), "--policy",
+                policy().toString());
+
+        assertThat(out.toString().lines()).last().asString().contains("+33.33 points", "too few users to tell");
+    }
+
     private static double number(StringWriter out, String pattern) {
         return Double.parseDouble(
                 Pattern.compile(pattern).matcher(out.toString()).results().findFirst().orElseThrow().group(1));
