@@ -57,14 +57,16 @@ final class UnfreezeCommand implements Callable<Integer> {
             return cluster.print(remaining(client), (json, out) -> out.println("no freezes"));
         }
         List<String> segments = names.isEmpty() ? List.of() : released(client, id.get(), names);
-        List<String> rollouts = names.isEmpty()
-                ? List.of()
+        Optional<List<JsonNode>> rollouts = names.isEmpty()
+                ? Optional.of(List.of())
                 : underWay(client, id.get(), Stream.concat(names.stream(), segments.stream()).toList());
         ObjectNode body = JsonNodes.object().put("reason", reason);
         names.forEach(body.withArray("models")::add);
         JsonNode left = lift(client, id.get(), body);
         unnamed.ifPresent(found -> cluster.progress("this was " + FreezeCommand.line(found)));
-        rollouts.forEach(cluster::progress);
+        rollouts.ifPresentOrElse(all -> all.forEach(rollout -> tellOf(client, rollout)), () -> cluster
+                .progress(
+                        "these models' rollouts could not be read; to see which go on: althing rollout list --active"));
         String lifted = "freeze " + id.get() + " is lifted"
                 + (names.isEmpty() ? "" : " for " + String.join(", ", names))
                 + (segments.isEmpty() ? "" : ", and with that for the segments " + String.join(", ", segments));
@@ -87,26 +89,30 @@ final class UnfreezeCommand implements Callable<Integer> {
         }
     }
 
-    /** Whoever makes way for a fix may not know of the rollout that has waited. */
-    private static List<String> underWay(ApiClient client, String id, List<String> models) {
+    /** Whoever makes way for a fix may not know of the rollout that has waited, nor that the fix still waits. */
+    private void tellOf(ApiClient client, JsonNode rollout) {
+        cluster.progress("this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
+                + Views.text(rollout, "version") + "; to take it back in all its regions: althing rollout abort "
+                + Views.text(rollout, "id") + " --reason TEXT");
+        RolloutWarnings.ofWaits(cluster, client, rollout);
+    }
+
+    /** The rollouts of these models that the freeze holds; empty if they cannot be read. */
+    private static Optional<List<JsonNode>> underWay(ApiClient client, String id, List<String> models) {
         var own = new Actor.Limits(models, List.of());
         try {
             List<JsonNode> freeze = remaining(client).path("items").valueStream()
                     .filter(each -> Views.text(each, "id").equals(id)).toList();
-            return Listing.all(client, "/v1/rollouts?consistency=linearizable&active=true").path("items").valueStream()
-                    .filter(rollout -> List.of("awaiting-approval", "running", "paused", "monitoring")
-                            .contains(Views.text(rollout, "state"))
+            return Optional.of(
+                    Listing.all(client, "/v1/rollouts?consistency=linearizable&active=true").path("items").valueStream()
+                            .filter(rollout -> List.of("awaiting-approval", "running", "paused", "monitoring")
+                                    .contains(Views.text(rollout, "state"))
 
-                            && own.include(new ModelName(Views.text(rollout, "model")))
-                            && freeze.stream().anyMatch(one -> holds(client, one, rollout)))
-                    .map(rollout -> "this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
-                            + Views.text(rollout, "version")
-                            + "; to take it back in all its regions: althing rollout abort " + Views.text(rollout, "id")
-                            + " --reason TEXT")
-                    .toList();
+                                    && own.include(new ModelName(Views.text(rollout, "model")))
+                                    && freeze.stream().anyMatch(one -> holds(client, one, rollout)))
+                            .toList());
         } catch (UserError unanswered) {
-            return List
-                    .of("these models' rollouts could not be read; to see which go on: althing rollout list --active");
+            return Optional.empty();
         }
     }
 

@@ -187,11 +187,15 @@ class FreezeCommandTest {
                         list(rollout, rollout.replace("iris", "churn"),
                                 rollout.replace("v2", "v3").replace("running", "awaiting-approval"),
                                 rollout.replace("v2", "v4").replace("eu", "ap")))
+                .answer("GET /v1/rollouts/R1", 200,
+                        "{\"waits\": {\"eu\": {\"rule\": \"too-many-rollouts\", \"detail\": \"waits for room\"}}}")
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list(FREEZE));
 
         assertThat(run("unfreeze", "--models=iris", "-o", "json")).isZero();
-        assertThat(told.toString()).contains("iris v2", "iris v3", "althing rollout abort R1").doesNotContain("churn",
-                "v4");
+        assertThat(told.toString())
+                .contains("iris v2", "iris v3", "althing rollout abort R1", "warning: waits for room")
+                .doesNotContain("churn",
+                        "v4");
     }
 
     @Test
