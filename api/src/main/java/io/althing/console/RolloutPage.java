@@ -209,6 +209,14 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 .map(rollout -> of(state, rollout, layout.about(state, rollout.model())));
     }
 
+    private static String waived(RegistryState state, Rollout rollout) {
+        String regions = Questions.waived(state, rollout).stream().map(Region::value).collect(Collectors.joining(", "));
+        return regions.isEmpty()
+                ? ""
+                : " " + regions + " may already go on without evidence, so all users there may get " + rollout.version()
+                        + " at once.";
+    }
+
     private static RolloutPage of(RegistryState state, Rollout rollout, PageLayout layout) {
         Clock now = StepGates.clock(state, Instant.now());
         var preview = new Preview(state, layout.actor());
@@ -231,7 +239,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 approvable ? quarantine(state, rollout) + preview.refusedApproval(rollout) : "",
                 preview.nextRollout(rollout.model(), state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
                         .filter(RegionRollout::open).map(RegionRollout::region).toList()),
-                preview.resumption(rollout.id()), List.of(),
+                waived(state, rollout) + preview.resumption(rollout.id()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());
     }

@@ -37,7 +37,7 @@ final class RolloutResource implements Resource {
     record Resumption(RolloutId rollout, String reason, boolean withoutEvidence) {}
 
     private record Whole(Rollout rollout, List<RegionRollout> parts, Map<Region, StepGates.Wait> waits,
-            List<Region> bandits, List<Region> mirrors, List<Region> waivable) {}
+            List<Region> bandits, List<Region> mirrors, List<Region> waivable, List<Region> waived) {}
 
     @Override
     public void bind(Routes routes) {
@@ -126,7 +126,7 @@ final class RolloutResource implements Resource {
         return new Whole(rollout, parts, waits, rollout.scope().stream()
                 .filter(region -> ModelPolicies.bandit(state, rollout.id(), region).isPresent()).toList(),
                 parts.stream().filter(part -> mirrors(state, rollout, part)).map(RegionRollout::region).toList(),
-                Questions.waivable(state, rollout, now.time()));
+                Questions.waivable(state, rollout, now.time()), Questions.waived(state, rollout));
     }
 
     private static boolean mirrors(RegistryState state, Rollout rollout, RegionRollout part) {
@@ -141,6 +141,9 @@ final class RolloutResource implements Resource {
                 Json.array(whole.parts().stream().map(wire::json).toList()), "waits", Json.object(waits)));
         if (whole.rollout().state() == Rollout.State.PAUSED) {
             shown = Wire.with(shown, "waivable", names(whole.waivable()));
+        }
+        if (!whole.waived().isEmpty()) {
+            shown = Wire.with(shown, "waived", names(whole.waived()));
         }
         if (!whole.mirrors().isEmpty()) {
             shown = Wire.with(shown, "mirrors", names(whole.mirrors()));

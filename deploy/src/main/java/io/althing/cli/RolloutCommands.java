@@ -279,11 +279,13 @@ final class RolloutCommands {
         JsonNode before = client.need(ApiRequest.get("/v1/rollouts/" + rollout)).json();
         int exit = act(cluster, client, rollout, "resume", body.put("withoutEvidence", true),
                 seen.or(() -> Optional.of(before.path("rollout").path("revision").asLong())));
-        if (before.has("waivable")) {
-            cluster.progress(before.path("waivable").isEmpty()
-                    ? "no region goes on without evidence. If one has asked, the canary has got worse since, there or in another region,"
-                            + " and it asks again. Before you answer, read: althing rollout show " + rollout
-                    : "going on without evidence: " + Views.join(before.path("waivable")));
+        if (!before.path("waivable").isEmpty()) {
+            cluster.progress("going on without evidence: " + Views.join(before.path("waivable")));
+        } else if (before.has("waivable")) {
+            cluster.progress(
+                    "this lets no region go on without evidence. If one has asked, the canary has got worse since,"
+                            + " there or in another region, and it asks again. Before you answer, read: althing rollout show "
+                            + rollout);
         }
         return exit;
     }
@@ -311,12 +313,16 @@ final class RolloutCommands {
             Optional<Long> seen) {
         // each person's approval counts, but two people who answer the same pause must end only one
         for (int left = verb.equals("approve") ? APPROVAL_TRIES : 1;; left--) {
-            ApiRequest call = verb(rollout, verb, body).ifMatch(seen.orElseGet(() -> client
-                    .need(ApiRequest.get("/v1/rollouts/" + rollout)).json().path("rollout").path("revision").asLong()));
+            JsonNode before = seen.isPresent()
+                    ? JsonNodes.object()
+                    : client.need(ApiRequest.get("/v1/rollouts/" + rollout)).json();
+            ApiRequest call = verb(rollout, verb, body)
+                    .ifMatch(seen.orElse(before.path("rollout").path("revision").asLong()));
             try {
                 JsonNode changed = client.need(call).json();
                 QuarantineWarning.print(cluster, client, changed);
                 int exit = cluster.print(changed, Views::rolloutHead);
+                RolloutWarnings.ofWaiver(cluster, before);
                 RolloutWarnings.ofWaits(cluster, client, changed);
                 return exit;
             } catch (ApiProblemException e) {

@@ -41,6 +41,16 @@ final class RolloutWarnings {
         }
     }
 
+    /** @param shown the rollout as it was before the change, after which such a region may be promoted at once */
+    static void ofWaiver(ClusterOptions cluster, JsonNode shown) {
+        if (shown.has("waived")) {
+            cluster.progress("warning: " + Views.join(shown.path("waived"))
+                    + " may already go on without evidence, by an"
+                    + " earlier --without-evidence or by policy; to take the version back: althing rollout abort "
+                    + Views.text(shown.path("rollout"), "id") + " --reason TEXT");
+        }
+    }
+
     static String unread(String what, String rollout) {
         return "warning: it could not be read " + what + "; to see that: althing rollout show " + rollout;
     }

@@ -167,12 +167,20 @@ class RolloutAbortTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'\"us-east\"', without evidence: us-east", "'', none goes on without evidence"})
+    @CsvSource({"'\"us-east\"', without evidence: us-east", "'', no region go on without evidence"})
     void a_resume_says_which_regions_go_on_without_evidence(String regions, String words) {
         us.answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"revision\": 9}, \"waivable\": [" + regions + "]}")
                 .answer("POST /v1/rollouts/" + ID + "/resume", 200, ROLLOUT.replace("aborted", "running"));
 
         assertThat(run("rollout", "resume", ID, "--without-evidence")).contains(words);
+    }
+
+    @Test
+    void a_plain_resume_warns_of_an_earlier_waiver() {
+        us.answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"revision\": 9}, \"waived\": [\"us-east\"]}")
+                .answer("POST /v1/rollouts/" + ID + "/resume", 200, ROLLOUT.replace("aborted", "running"));
+
+        assertThat(run("rollout", "resume", ID)).contains("us-east may already go on without evidence");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.rules.Questions;
+import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -183,6 +184,17 @@ class AskedAgainTest {
         town.does(Town.agent(Town.US), few);
         goesOn(town, id);
         assertThat(town.part(id, Town.US).excused()).isTrue();
+    }
+
+    @Test
+    void whoever_ends_a_later_pause_is_told_of_the_waiver() {
+        Town town = Town.serving();
+        RolloutId id = askedAtTheStepBefore(town).rollout();
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, "lunch"));
+
+        assertThat(Questions.waived(town.state(), town.rollout(id))).containsExactly(Town.AP);
+        assertThat(StepGates.told(town.state(), id, Town.AP, StepGates.clock(town.state(), Town.NOON)).orElseThrow()
+                .detail()).contains("ap-south may take its remaining steps without evidence", "lunch");
     }
 
     @Test

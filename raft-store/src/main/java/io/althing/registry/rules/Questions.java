@@ -6,6 +6,7 @@ import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
 import io.althing.registry.Question;
 import io.althing.registry.Region;
+import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -93,6 +94,29 @@ public final class Questions {
     public static List<Region> waivable(RegistryState state, Rollout rollout, Instant at) {
         return addressed(state, rollout, at).stream().filter(place -> current(state, place, at).isPresent())
                 .map(place -> place.part().region()).toList();
+    }
+
+    /** The regions that may take their remaining steps without a result, by an earlier waiver or by their policy. */
+    public static List<Region> waived(RegistryState state, Rollout rollout) {
+        return Rollbacks.parts(state, rollout).stream()
+                .filter(part -> rollout.state().analysed() && part.phase() == RegionRollout.Phase.CANARY
+                        && part.excused() && letsGo(ModelPolicies.of(state, rollout, part).analysis(), part))
+                .map(RegionRollout::region).toList();
+    }
+
+    /** Under the other policies a finding is only noted, and the region is promotable by its result. */
+    private static boolean letsGo(RegionPolicy.Analysis analysis, RegionRollout part) {
+        return analysis.onInconclusive() != RegionPolicy.OnInconclusive.EXTEND
+                && (part.findings().contains(Finding.INCONCLUSIVE)
+                        || analysis.onNoData() == RegionPolicy.OnNoData.INCONCLUSIVE);
+    }
+
+    /** Whoever ends a pause or a freeze may not know of a waiver that was given before. */
+    static StepGates.Wait withWaiver(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait) {
+        return waived(state, place.rollout()).contains(place.part().region())
+                ? new StepGates.Wait(wait.rule(), place.part().region()
+                        + " may take its remaining steps without evidence. " + wait.detail())
+                : wait;
     }
 
     /** An answer to one region's question is not meant for another that is still measuring. */

@@ -64,11 +64,13 @@ public final class StepGates {
     /** The wait as people are told it. No decision depends on it. */
     public static Optional<Wait> told(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return next(state, rollout, region, now).map(wait -> RolloutSteps.place(state, rollout, region)
-                .map(place -> Questions.withAgents(state, place, Freezes.beside(state, place, wait, now.time())
-                        .or(() -> Questions.failing(state, place, wait)).or(() -> withoutPass(state, place, wait))
-                        .or(() -> lingering(state, place, wait))
-                        .or(() -> RolloutLimit.told(state, place.rollout(), wait, now.time()))
-                        .orElse(wait)))
+                .map(place -> Questions.withAgents(state, place,
+                        Questions.withWaiver(state, place, Freezes.beside(state, place, wait, now.time())
+                                .or(() -> Questions.failing(state, place, wait))
+                                .or(() -> withoutPass(state, place, wait))
+                                .or(() -> lingering(state, place, wait))
+                                .or(() -> RolloutLimit.told(state, place.rollout(), wait, now.time()))
+                                .orElse(wait))))
                 .map(whole -> Approvals.told(state, rollout, clock(state).agreedMillis(), whole))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
     }
