@@ -281,8 +281,11 @@ public final class PolicyFile {
                     List<Region> named = policy.waves().stream().flatMap(List::stream).distinct().toList();
                     List<PolicyFault> faults = PolicyRules.faults(policy, named).stream()
                             .map(fault -> document.faultAt(fault.field(),
-                                    fault.problem().replace("there is no such", "spec.waves has no such") + " ("
-                                            + fault.value() + ")"))
+                                    fault.problem().startsWith("is ")
+                                            ? fault.value() + " " + fault.problem()
+                                            : fault.problem().replace("there is no such", "spec.waves has no such")
+                                                    + " ("
+                                                    + fault.value() + ")"))
                             .toList();
                     return faults.isEmpty() ? new Result.ForAll(policy, file, effective) : faulty(faults);
                 });

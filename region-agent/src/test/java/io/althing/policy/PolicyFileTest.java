@@ -352,7 +352,7 @@ class PolicyFileTest {
                   waves: [[eu-west], [eu-west, us-east]]
                   rollbackVote: {veto: [ap-south]}
                 """);
-        assertThat(then.text()).contains("eu-west.yaml:4: spec.waves").contains("is listed in two waves")
+        assertThat(then.text()).contains("eu-west.yaml:4: spec.waves").contains("eu-west is listed in two waves")
                 .contains("eu-west.yaml:5: spec.rollbackVote.veto")
                 .contains("spec.waves has no such region (ap-south)");
     }
