@@ -69,14 +69,14 @@ final class Service {
                 .map(Rollout::version);
         return Stream.concat(canary.stream(),
                 state.get(Table.LAST_ROLLBACKS, Table.key(target.model(), target.region()))
-                        .filter(last -> !onlyQuarantined(state, target, last)).map(LastRollback::version).stream());
+                        .filter(last -> moved(state, target, last)).map(LastRollback::version).stream());
     }
 
-    /** The rollback of a version that had been replaced moves nobody, and a lifted quarantine undoes it. */
-    private static boolean onlyQuarantined(RegistryState state, ServingTarget target, LastRollback last) {
-        return target.index() < last.index()
-                && state.get(Table.SERVED, Table.key(last.model(), last.region(), last.version()))
-                        .filter(row -> !row.retired()).isPresent();
+    /** A rollback moves nobody if the region has never had the version, or has replaced it; a lifted quarantine undoes that one. */
+    private static boolean moved(RegistryState state, ServingTarget target, LastRollback last) {
+        return target.index() == last.index()
+                || state.get(Table.SERVED, Table.key(last.model(), last.region(), last.version()))
+                        .filter(row -> row.retired() || target.index() > last.index()).isPresent();
     }
 
     /** The stages of one of the model's versions. The declared stage counts only if no region has had the version. */

@@ -76,6 +76,15 @@ class StagesTest {
     }
 
     @Test
+    void a_region_that_is_taken_out_before_its_first_step_has_no_stage() {
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        town.does(OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(V2), Optional.empty(), List.of(EU), "sale"));
+
+        assertThat(of(V2)).isEqualTo(new Stages(Stage.CANARY, new TreeMap<>(Map.of(AP, Stage.CANARY))));
+    }
+
+    @Test
     void a_rollback_shows_at_once_and_outlasts_later_rollouts_and_a_stop_is_none() {
         town.live(V2);
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
