@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -201,6 +202,9 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         List<String> have = serving.stream().filter(place -> place.toBeReplaced().equals(Optional.of(name)))
                 .map(Place::target)
                 .map(target -> target.region().value()).filter(regions.offered()::contains).toList();
+        String replaced = serving.stream().filter(place -> regions.offered().contains(place.target().region().value()))
+                .flatMap(place -> place.toBeReplaced().stream()).filter(other -> !other.equals(name))
+                .map(VersionId::value).distinct().collect(Collectors.joining(" and "));
         return open.stream().filter(rollout -> rollout.state().active())
                 .map(rollout -> "The rollout of " + rollout.version() + " has to end before a new one of " + name
                         + ". ")
@@ -208,6 +212,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                 .orElse(regions.unserved().size() + have.size() == regions.offered().size()
                         ? ""
                         : "Regions try " + name + " as their policies say. ")
+                + (replaced.isEmpty() ? "" : name + " is to replace " + replaced + ". ")
                 + (have.isEmpty() ? "" : name + " is already rolled out in " + String.join(", ", have) + ". ")
                 + (regions.unserved().isEmpty()
                         ? ""
@@ -220,6 +225,13 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         .map(why -> version.version().version() + " is quarantined (" + why
                                 + "); with a reason it is rolled out all the same.")
                         .orElse("");
+    }
+
+    /** The versions that a rollout would now replace, or compare with; spaces between them. */
+    public String stables() {
+        return serving.stream()
+                .flatMap(place -> Stream.concat(place.target().stable().stream(), place.toBeReplaced().stream()))
+                .map(VersionId::value).distinct().collect(Collectors.joining(" "));
     }
 
     /** Where the version comes from, as far as somebody said. */

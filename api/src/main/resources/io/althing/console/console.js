@@ -26,9 +26,9 @@ addEventListener('keydown', event => { if (event.key === ' ') lastPress = perfor
 const touched = new Set();
 content.addEventListener('input', ({target}) => { if (target.form) touched.add(target.form.action); });
 
-// A button that is replaced while it is held down gets no click, and a form would lose its files.
+// A button that is replaced while it is held down gets no click, selected text would be lost before it is copied, and a form would lose its files.
 function still() {
-  const held = performance.now() - lastPress < PATIENCE && content.querySelector('button:active, a:active');
+  const held = performance.now() - lastPress < PATIENCE && (content.querySelector('button:active, a:active') || !getSelection().isCollapsed);
   return slow || document.hidden || dialog.open || content.querySelector('form.form') || held || content.dataset.still;
 }
 
@@ -324,8 +324,8 @@ async function unseenReplacement({dataset: {post, version, created}}) {
     ? `By now ${now.version} is archived, so this also takes it out of the archive.` : undefined;
 }
 
-// A region that has stopped serving the model since the page was made has nothing to compare a canary with.
-async function unseenStop(button, body) {
+// Since the page was made, a region may have stopped serving the model, and have nothing to compare a canary with, or have got somebody's fix.
+async function unseenServing(button, body) {
   if (button.dataset.post !== '/v1/rollouts') return undefined;
   const {model, version, regions} = JSON.parse(body);
   const serving = await read(`/v1/models/${model}/serving`);
@@ -335,7 +335,10 @@ async function unseenStop(button, body) {
   const shown = dialog.querySelector('#ask-what').textContent;
   const news = stopped ? `By now ${model} is not served in ${stopped.join(', ')}, so all users there get ${version} at once, without a canary.`
     : `This node does not say whether ${model} was stopped meanwhile; all users would then get ${version} at once.`;
-  return stopped?.length !== 0 && !shown.includes(news) ? news : undefined;
+  const known = [version, ...button.dataset.stables?.split(' ') ?? []];
+  const arrived = new Set(serving?.items?.filter(({region, stable}) => regions.includes(region) && stable && !known.includes(stable))
+    .map(({stable}) => `By now ${stable} is served, and ${version} would replace it.`));
+  return [...stopped?.length === 0 ? [] : [news], ...arrived].filter(sentence => !shown.includes(sentence)).join(' ');
 }
 
 // The page as the node makes it now; undefined without an answer in time.
@@ -445,7 +448,7 @@ async function send() {
   lock(true);
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = (await staying(Promise.all([unseenQuarantine, unseenReplacement, unseenStop, unseenEnd, unseenLoss, unseenVersion, unseenRegions, unseenFailure].map(check => check(pressed, body))))).filter(Boolean).join(' ');
+  const news = (await staying(Promise.all([unseenQuarantine, unseenReplacement, unseenServing, unseenEnd, unseenLoss, unseenVersion, unseenRegions, unseenFailure].map(check => check(pressed, body))))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
   if ((starts || /\/(lift-quarantine|approve|promote|resume|stage)$/.test(post)) && (!dialog.open || sent !== request)) return;
   if (news) {

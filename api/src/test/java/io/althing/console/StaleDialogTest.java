@@ -66,6 +66,31 @@ class StaleDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
+    void whoever_is_second_to_press_is_offered_the_version_that_is_served_by_now() throws Exception {
+        v2FollowsV1AndV3FollowsV2();
+        region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "not needed"));
+        Moves.confirm(region, Town.AP);
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        v3IsRolledBack();
+        browser.value("const limit = AbortSignal.timeout; AbortSignal.timeout = () => limit(60_000); true");
+        confirmUntil(ANSWERED);
+
+        assertThat(browser.value("document.querySelector('#ask-versions').textContent").asText())
+                .isEqualTo("Roll back v2");
+    }
+
+    @Test
+    void a_rollout_asks_again_if_it_would_replace_a_version_that_arrived_behind_its_dialog() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Roll out");
+        assertThat(browser.value("ask.innerText").asText()).contains("v2 is to replace v1");
+        Moves.register(region, Town.V3);
+        Moves.replace(region, Town.V3, Town.EU);
+        confirmUntil(ANSWERED);
+
+        assertThat(browser.value("ask.innerText").asText()).contains("By now v3 is served, and v2 would replace it");
+    }
+
+    @Test
     void an_operator_of_one_region_is_offered_only_its_versions() throws Exception {
         region.as(Town.ADMIN).put("/v1/tokens/" + Sha256.of("secret"),
                 "{\"holder\": \"eve\", \"roles\": [\"operator\"], \"regions\": [\"eu-west\"]}");
