@@ -205,7 +205,8 @@ public final class FeatureLevel {
      * as one, and a region may ask again as soon as it has confirmed its monitoring. */
     public static final int PROVEN_UNWAIVED = 41;
 
-    /** From this level on, a region's failed analysis outdates the open questions of the others. */
+    /** From this level on, a region's failed analysis outdates the open questions of the others, and two suggested commands have their
+     * {@code --reason}. */
     public static final int HARM_UNWAIVED = 42;
 
     private static final int OF_BUILD = Math.max(HARM_UNWAIVED, CommandRules.newest(Command.class));

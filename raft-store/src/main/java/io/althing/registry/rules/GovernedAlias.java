@@ -35,7 +35,7 @@ public final class GovernedAlias {
         return of(state, model).filter(alias::equals).map(governed -> DecisionContext.notNow("governed-alias",
                 "the alias " + alias + " follows what the regions serve, by the tag " + TAG
                         + ". To move it: althing rollout start "
-                        + model + " VERSION, or althing rollback " + model));
+                        + model + " VERSION, or althing rollback " + model + Reasons.option(state)));
     }
 
     /** Why the caller cannot give the tag this value, or delete it. */

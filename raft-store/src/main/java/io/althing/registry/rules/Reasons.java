@@ -113,4 +113,9 @@ final class Reasons {
                 ? "because of " + version + ": " + why
                 : why;
     }
+
+    /** Ends a suggested command that is refused without a reason. */
+    static String option(RegistryState state) {
+        return FeatureLevel.agreed(state) >= FeatureLevel.HARM_UNWAIVED ? " --reason TEXT" : "";
+    }
 }

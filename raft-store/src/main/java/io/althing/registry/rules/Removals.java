@@ -169,7 +169,8 @@ public final class Removals {
                 .filter(target -> held(state, target).findAny().isPresent()).toList();
         String regions = RolloutEnd.names(targets.stream().map(ServingTarget::region).toList());
         if (targets.stream().anyMatch(target -> target.stable().isPresent() || target.canary().isPresent())) {
-            return Optional.of("it is served in " + regions + "; stop it first: althing model stop " + model);
+            return Optional.of("it is served in " + regions + "; stop it first: althing model stop " + model
+                    + Reasons.option(state));
         }
         return targets.isEmpty()
                 ? open(state, model).findFirst().map(Removals::unfinished)
