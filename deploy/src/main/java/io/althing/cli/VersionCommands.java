@@ -2,8 +2,10 @@ package io.althing.cli;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.catalog.Condition;
@@ -348,8 +350,11 @@ final class VersionCommands {
         return cluster.print(cluster.client("operator").need(call), CatalogViews::version);
     }
 
+    /** Numbers keep their digits, so that 0.0001 is not written as 1.0E-4. */
     static JsonNode jsonWithNaN(Path file) {
-        return json(file, JsonNodes.mapper().reader().with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS));
+        return json(file, JsonNodes.mapper().reader().with(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+                .with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES));
     }
 
     /** What can be checked of examples without the model. */
