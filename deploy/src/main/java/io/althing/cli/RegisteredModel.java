@@ -16,6 +16,7 @@ import io.althing.registry.VersionId;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.TensorSpec;
 import io.althing.serving.onnx.ModelFile;
+import io.althing.serving.runtime.Loading;
 import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -181,6 +182,10 @@ final class RegisteredModel {
                             asTold(seen.outputs(), told.outputs())));
             return new Schemas(declared.orElse(served), served);
         } catch (ModelLoadException e) {
+            if (examples.isPresent() && e.why().startsWith(Loading.UNFIT_EXAMPLES)) {
+                throw new UserError(ExitCode.USAGE, examples.get() + " does not fit " + file + ": "
+                        + e.why().substring(Loading.UNFIT_EXAMPLES.length()), e);
+            }
             throw new UserError(ExitCode.USAGE, "no region's gateway can serve " + file + ": " + e.why()
                     + ". If another server runs it, register it with --untried", e);
         } catch (IOException e) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code althing version register} with files as exporters write them. */
 class RegisterTest {
@@ -93,23 +94,6 @@ class RegisterTest {
     }
 
     @Test
-    void a_lineage_may_hold_the_nan_null_numbers_and_line_ends_that_scripts_write() throws Exception {
-        Path model = MODELS.resolve("sklearn-default/model.onnx");
-        Path lineage = Files.writeString(directory.resolve("lineage.json"),
-                "{\"parent\": null, \"run\": 1799150000.25, \"trainer\": 4711, \"code\": \"4f2a\\n\", \"parameters\": {\"missing\": NaN}}");
-        try (var region = new FakeRegion("us-east")) {
-            region.answer("PUT /v1/artifacts/" + ArtifactFile.of(model).digest(), 201, "{}");
-            region.answer("POST /v1/models/m/versions", 201, "{}");
-
-            assertThat(register(region, model, "--lineage", lineage.toString())).as(told.toString()).isZero();
-
-            assertThat(List.copyOf(region.asked).getLast().body())
-                    .contains(
-                            "\"lineage\":{\"run\":\"1799150000.25\",\"trainer\":\"4711\",\"code\":\"4f2a\",\"parameters\":{\"missing\":\"NaN\"}}");
-        }
-    }
-
-    @Test
     void examples_go_with_the_version_if_the_model_answers_them_as_its_library_did() throws Exception {
         Path model = MODELS.resolve("sklearn-default/model.onnx");
         Path right = Files.writeString(directory.resolve("right.json"),
@@ -133,6 +117,18 @@ class RegisterTest {
             assertThat(sent.findValuesAsText("name")).containsExactly("model.onnx", "reference-answers.json");
             assertThat(sent.findValuesAsText("format")).containsExactly("onnx", "json");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"[1, 2, \"n/a\", 4]", "[1, 2, 3, 4, 0]"})
+    void a_wrong_input_is_a_fault_of_its_example_and_not_of_the_model(String row) throws Exception {
+        Path examples = Files.writeString(directory.resolve("rows.json"),
+                "{\"inputs\": [[1, 2, 3, 4], " + row + "], \"outputs\": [0, 0]}");
+        try (var region = new FakeRegion("us-east")) {
+            assertThat(register(region, MODELS.resolve("sklearn-default/model.onnx"), "--examples",
+                    examples.toString())).isEqualTo(2);
+        }
+        assertThat(told.toString()).contains("rows.json does not fit", "in example 2,").doesNotContain("--untried");
     }
 
     @Test

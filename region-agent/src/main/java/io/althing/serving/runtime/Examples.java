@@ -126,7 +126,7 @@ public final class Examples {
                         .forEach(tensor -> answer.put(tensor.name(), tensor));
             } catch (InferenceException e) {
                 if (to - from == 1) {
-                    throw e;
+                    throw new InferenceException(e.fault(), "in example " + to + ", " + e.getMessage(), e);
                 }
             }
             if (to - from > 1 && !divisible(answer, from, to - from)) {
