@@ -162,12 +162,13 @@ class RecoveryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, false", "560, true"})
-    void a_small_rate_without_a_margin_may_lose_half(long right, boolean recovered) {
+    @CsvSource({"20000, 20000, 0, false", "20000, 20000, 560, true", "2000, 2000, 0, false", "2000, 2000, 1, false",
+            "2000, 2000, 25, true", "1000, 20000, 0, false"})
+    void a_rate_of_3_percent_without_a_margin_may_lose_half(long before, long users, long right, boolean recovered) {
         RegionPolicy policy = JudgedUsers
                 .subject("{abTest: {}}", "{name: accuracy, kind: rate, bad: decrease, labelWindow: 1m}", "30s")
                 .policy();
-        var recovery = new Recovery(0, List.of(counts("accuracy", 20_000, 19_400)), window(20_000, 0, right));
+        var recovery = new Recovery(0, List.of(counts("accuracy", before, before * 97 / 100)), window(users, 0, right));
 
         assertThat(recovery.result(policy).orElseThrow().recovered()).isEqualTo(recovered);
     }

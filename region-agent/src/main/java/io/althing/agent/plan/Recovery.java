@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apache.commons.math3.special.Beta;
 
 /**
  * What a region's users got since it went back, beside what stable gave them while the canary ran.
@@ -32,6 +33,8 @@ import java.util.stream.Collectors;
 public record Recovery(long since, List<MetricCounts> baseline, boolean unused, ArmWindow seen) {
     private static final double DEFAULT_TOLERANCE = 0.05;
     private static final double STANDARD_ERRORS = 3;
+    /** The chance of a normal value beyond so many standard errors. */
+    private static final double BY_CHANCE = 0.00135;
     private static final long ENOUGH = 50;
     private static final BigDecimal HALF = new BigDecimal("0.5");
 
@@ -149,8 +152,30 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
 
     private static Optional<Figure> rate(String name, long bad, long trials, ArmCounts baseline, double tolerance) {
         double before = baseline.bad() / (double) Math.max(1, baseline.n());
-        return figure(name, bad, trials, before, tolerance,
+        Optional<Figure> usual = figure(name, bad, trials, before, tolerance,
                 StrictMath.hypot(rateError(before, trials), rateError(before, baseline.n())));
+        String words = words(name, bad, trials, before);
+        if (usual.stream().allMatch(Figure::well) && tooFewGood(trials - bad, trials, baseline, tolerance)) {
+            return Optional.of(new Figure(false, words + ", which chance does not explain"));
+        }
+        return usual.or(() -> Optional.of(new Figure(true, words + ", which may be chance"))
+                .filter(judged -> tooFewGood(0, trials, baseline, tolerance)));
+    }
+
+    /**
+     * The exact test of two rates of rare events, whose loss standard errors overlook: given their sum, the good trials of the watch are
+     * binomial.
+     */
+    private static boolean tooFewGood(long good, long trials, ArmCounts baseline, double tolerance) {
+        long goodBefore = baseline.n() - baseline.bad();
+        double expected = trials * (goodBefore / (double) Math.max(1, baseline.n()) - tolerance);
+        return expected > good
+                && Beta.regularizedBeta(goodBefore / (goodBefore + expected), goodBefore, good + 1.0) < BY_CHANCE;
+    }
+
+    private static String words(String name, long bad, long trials, double before) {
+        return String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before", name, 100.0 * bad / trials, trials,
+                100 * before);
     }
 
     /** Empty if the rate is beyond its tolerance, but the trials are so few that chance would explain any rate. */
@@ -158,8 +183,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
             double standardError) {
         double rate = bad / (double) trials;
         double limit = before + tolerance + STANDARD_ERRORS * standardError;
-        String words = String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before", name, 100 * rate, trials,
-                100 * before);
+        String words = words(name, bad, trials, before);
         return limit < 1
                 ? Optional.of(new Figure(rate <= limit,
                         words + String.format(Locale.ROOT, ", at most %.2f %% is well", 100 * limit)))
