@@ -205,7 +205,7 @@ public final class FeatureLevel {
      * as one, and a region may ask again as soon as it has confirmed its monitoring. */
     public static final int PROVEN_UNWAIVED = 41;
 
-    /** From this level on, a region's failed analysis outdates the open questions of the others, and two suggested commands have their
+    /** From this level on, a region's failed analysis outdates the questions of the others, and two suggested commands have their
      * {@code --reason}. */
     public static final int HARM_UNWAIVED = 42;
 

@@ -187,6 +187,26 @@ class AskedAgainTest {
     }
 
     @Test
+    void a_waiver_spares_a_region_that_measures_since_before_another_regions_harm() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.advance(id, Town.AP);
+        town.advance(id, Town.US);
+        town.confirmAll();
+        town.does(Town.agent(Town.US),
+                new Command.ReportFinding(id, Town.US, Finding.INCONCLUSIVE, "few", Town.signed(Town.US)));
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
+        town.passes(30_000);
+        town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
+
+        town.does(Town.OPERATOR, new Command.PauseRollout(id, "us-east has too few users"));
+        goesOn(town, id);
+
+        assertThat(town.part(id, Town.US).excused()).isFalse();
+    }
+
+    @Test
     void whoever_ends_a_later_pause_is_told_of_the_waiver() {
         Town town = Town.serving();
         RolloutId id = askedAtTheStepBefore(town).rollout();

@@ -169,8 +169,7 @@ public final class Questions {
 
     /** Whoever answers such a question may not know of the harm that another region has found since. */
     static void outdatedByHarm(Draft draft, RolloutId rollout) {
-        draft.all(Table.QUESTIONS, rollout + "/").stream().filter(question -> question.measuresUntil().isEmpty())
-                .forEach(question -> outdated(draft, rollout, question.region()));
+        draft.all(Table.QUESTIONS, rollout + "/").forEach(question -> outdated(draft, rollout, question.region()));
     }
 
     static void outdated(Draft draft, RolloutId rollout, Region region) {
