@@ -19,9 +19,10 @@ final class LongWaits {
     private static final Set<String> ANNOUNCED = Set.of("finished-here", "not-running", "approval");
     /** Most other waits end sooner, and are not worth a line then. */
     private static final Duration LASTING = Duration.ofSeconds(15);
-    /** The event of a pause offers a waiver and an abort without these. */
+    /** The event of a pause offers a resume, a waiver and an abort without these. */
     private static final Pattern CAUTION = Pattern
-            .compile("^Before you answer, .*?agent's view|An abort also undoes.*$");
+            .compile(
+                    "^Before you answer, .*?agent's view|\\S+ may take its remaining steps without evidence|An abort also undoes.*$");
     private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
     private final LongSupplier nanoClock;
@@ -48,7 +49,7 @@ final class LongWaits {
             String detail = Views.text(wait, "detail");
             String key = region + " " + steps.get(region) + " " + COUNTDOWN.matcher(detail).replaceAll("");
             all.put(key, firstSeen.getOrDefault(key, now));
-            if (!ANNOUNCED.contains(rule) && (RULES.contains(rule) || detail.startsWith(region + " is frozen ")
+            if (!ANNOUNCED.contains(rule) && (RULES.contains(rule) || detail.contains(region + " is frozen ")
                     || now - all.get(key) >= LASTING.toNanos())) {
                 lines.put(key, detail);
             } else if (rule.equals("not-running") && shownState.equals("paused")) {

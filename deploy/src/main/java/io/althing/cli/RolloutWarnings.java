@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
+import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import io.althing.registry.RolloutId;
 import java.util.List;
 import java.util.Set;
 
@@ -38,6 +40,15 @@ final class RolloutWarnings {
                     .distinct().forEach(cluster::progress);
         } catch (UserError unanswered) {
             cluster.progress(unread("what the rollout waits for", Views.text(rollout, "id")));
+        }
+    }
+
+    /** An empty object if the rollout cannot be read; a change at a named revision does not need it. */
+    static JsonNode shownIfReadable(ApiClient client, RolloutId rollout) {
+        try {
+            return client.need(ApiRequest.get("/v1/rollouts/" + rollout).briefly()).json();
+        } catch (UserError unanswered) {
+            return JsonNodes.object();
         }
     }
 

@@ -44,6 +44,8 @@ class LongWaitsTest {
         assertThat(told(0, "not-running", "paused and frozen. An abort also undoes the promotion in ap")).isEmpty();
         assertThat(told(0, "not-running", "Before you answer, read b: it has one agent's view. the rollout is paused"))
                 .containsExactly("Before you answer, read b: it has one agent's view");
+        assertThat(told(0, "not-running", "eu may take its remaining steps without evidence. the rollout is paused"))
+                .containsExactly("eu may take its remaining steps without evidence");
     }
 
     @Test

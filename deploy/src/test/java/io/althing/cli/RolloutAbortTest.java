@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -167,7 +168,7 @@ class RolloutAbortTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'\"us-east\"', without evidence: us-east", "'', no region go on without evidence"})
+    @CsvSource({"'\"us-east\"', without evidence: us-east", "'', waives no further evidence"})
     void a_resume_says_which_regions_go_on_without_evidence(String regions, String words) {
         us.answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"revision\": 9}, \"waivable\": [" + regions + "]}")
                 .answer("POST /v1/rollouts/" + ID + "/resume", 200, ROLLOUT.replace("aborted", "running"));
@@ -176,11 +177,13 @@ class RolloutAbortTest {
     }
 
     @Test
-    void a_plain_resume_warns_of_an_earlier_waiver() {
+    void each_form_of_resume_warns_of_an_earlier_waiver() {
         us.answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"revision\": 9}, \"waived\": [\"us-east\"]}")
                 .answer("POST /v1/rollouts/" + ID + "/resume", 200, ROLLOUT.replace("aborted", "running"));
 
-        assertThat(run("rollout", "resume", ID)).contains("us-east may already go on without evidence");
+        assertThat(Stream.of("--reason=x", "--revision=9", "--without-evidence")
+                .map(option -> run("rollout", "resume", ID, option)))
+                .allSatisfy(said -> assertThat(said).contains("us-east may already go on without evidence"));
     }
 
     @Test
