@@ -22,6 +22,7 @@ import io.althing.registry.VersionId;
 import io.althing.registry.rules.Regions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -203,8 +204,11 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                 .map(Place::target)
                 .map(target -> target.region().value()).filter(regions.offered()::contains).toList();
         String replaced = serving.stream().filter(place -> regions.offered().contains(place.target().region().value()))
-                .flatMap(place -> place.toBeReplaced().stream()).filter(other -> !other.equals(name))
-                .map(VersionId::value).distinct().collect(Collectors.joining(" and "));
+                .filter(place -> place.toBeReplaced().filter(other -> !other.equals(name)).isPresent())
+                .collect(Collectors.groupingBy(place -> place.toBeReplaced().orElseThrow(), LinkedHashMap::new,
+                        Collectors.mapping(place -> place.target().region().value(), Collectors.joining(", "))))
+                .entrySet().stream().map(alike -> alike.getKey() + " in " + alike.getValue())
+                .collect(Collectors.joining(", and "));
         return open.stream().filter(rollout -> rollout.state().active())
                 .map(rollout -> "The rollout of " + rollout.version() + " has to end before a new one of " + name
                         + ". ")
@@ -227,11 +231,12 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         .orElse("");
     }
 
-    /** The versions that a rollout would now replace, or compare with; spaces between them. */
+    /** Each region's stable version, and the one that it monitors, as {@code REGION=VERSION} with spaces between them. */
     public String stables() {
         return serving.stream()
-                .flatMap(place -> Stream.concat(place.target().stable().stream(), place.toBeReplaced().stream()))
-                .map(VersionId::value).distinct().collect(Collectors.joining(" "));
+                .flatMap(place -> Stream.concat(place.target().stable().stream(), place.toBeReplaced().stream())
+                        .map(version -> place.target().region() + "=" + version))
+                .distinct().collect(Collectors.joining(" "));
     }
 
     /** Where the version comes from, as far as somebody said. */

@@ -256,6 +256,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         Promotion promotion = Promotion.of(state, rollout, now);
         String unproven = promotion.due().stream().filter(promotion.unproven()::contains).map(Region::value)
                 .collect(Collectors.joining(", "));
+        String waived = promotion.due().stream().filter(promotion.waived()::contains).map(Region::value)
+                .collect(Collectors.joining(", "));
         String unconfirmed = promotion.due().stream()
                 .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
                         .filter(target -> !target.confirmed()).isPresent())
@@ -269,7 +271,8 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                 : Optional.of(new Need(rollout.model() + " " + rollout.version() + " waits in " + regions
                         + " until a person ends the pause"
                         + (unconfirmed.isEmpty() ? "" : "; the step is not confirmed yet in " + unconfirmed)
-                        + (unproven.isEmpty() ? "" : "; the analysis still lacks evidence in " + unproven),
+                        + (unproven.isEmpty() ? "" : "; the analysis still lacks evidence in " + unproven)
+                        + (waived.isEmpty() ? "" : "; evidence is waived in " + waived),
                         "/console/rollouts/" + rollout.id()));
     }
 

@@ -9,6 +9,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.Questions;
 import io.althing.registry.rules.StepGates;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +24,11 @@ import java.util.stream.Stream;
  * @param early those that will after a timed pause; a promotion passes them only if it passes nothing else
  * @param windows whether a region with steps to take has windows, which may close while a person reads the page
  * @param closed the regions whose windows are closed now
- * @param unproven those of {@code due} and {@code early} whose analysis has not passed the step
+ * @param unproven those of {@code due} and {@code early} whose analysis has yet to pass the step
+ * @param waived the regions that need no evidence any more
  */
 public record Promotion(List<Region> due, List<Region> early, boolean windows, List<Region> closed,
-        List<Region> unproven) {
+        List<Region> unproven, List<Region> waived) {
     private static final String END = "End pauses";
 
     public Promotion {
@@ -34,6 +36,7 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
         early = List.copyOf(early);
         closed = List.copyOf(closed);
         unproven = List.copyOf(unproven);
+        waived = List.copyOf(waived);
     }
 
     static Promotion of(RegistryState state, Rollout rollout, Clock now) {
@@ -58,7 +61,9 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
                 }
             }
         }
-        return new Promotion(due, early, windows, closed, unproven);
+        List<Region> waived = Questions.waived(state, rollout);
+        unproven.removeAll(waived);
+        return new Promotion(due, early, windows, closed, unproven, waived);
     }
 
     List<RolloutPage.Action> actions(String path, boolean allowed) {
@@ -83,10 +88,11 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
         return Stream.of(sentence(ended, "no longer wait for a person at this step; timed pauses stay."),
                 sentence(ended.stream().filter(unproven::contains).toList(),
                         "go on unasked once the analysis has enough evidence, which it has not yet; under onInconclusive: promote, also without it after maxDuration."),
+                sentence(waived, "need no evidence for the remaining steps, up to all users, since that was waived."),
                 sentence(ended.equals(early) ? List.of() : early, "still wait for a person after a timed pause."),
                 sentence(closed,
                         opensWindows(action)
-                                ? "take one step in the closed window, unless a freeze holds. Each later step needs this button again."
+                                ? "take one step in the closed window as soon as nothing else holds it, such as a freeze or an earlier wave. Each later step needs this button again."
                                 : "still wait for a window."))
                 .flatMap(Optional::stream).collect(Collectors.joining(" "));
     }

@@ -13,6 +13,7 @@ import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
@@ -236,7 +237,9 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
                 preview.abort(rollout), preview.reject(rollout),
-                approvable ? quarantine(state, rollout) + preview.refusedApproval(rollout) : "",
+                approvable
+                        ? withoutCanary(state, rollout) + quarantine(state, rollout) + preview.refusedApproval(rollout)
+                        : "",
                 preview.nextRollout(rollout.model(), state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
                         .filter(RegionRollout::open).map(RegionRollout::region).toList()),
                 waived(state, rollout) + preview.resumption(rollout.id()), List.of(),
@@ -245,6 +248,18 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
     }
 
     /** The reason of the request has overridden it, perhaps unknowingly. */
+    private static String withoutCanary(RegistryState state, Rollout rollout) {
+        String regions = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream().filter(RegionRollout::open)
+                .map(RegionRollout::region)
+                .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
+                        .flatMap(ServingTarget::stable).isEmpty())
+                .map(Region::value).collect(Collectors.joining(", "));
+        return regions.isEmpty()
+                ? ""
+                : "This model is not served in " + regions + ", so all its users there get " + rollout.version()
+                        + " at once, without a canary. ";
+    }
+
     private static String quarantine(RegistryState state, Rollout rollout) {
         return state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                 .flatMap(version -> Segments.quarantine(state, version))

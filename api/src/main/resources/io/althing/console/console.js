@@ -20,7 +20,7 @@ let renewed = answered;
 let firstUnanswered;
 // a link stays active after a drag or its context menu, so a press counts only for a while
 let lastPress = -Infinity;
-addEventListener('pointerdown', () => { lastPress = performance.now(); });
+for (const press of ['pointerdown', 'pointerup']) addEventListener(press, () => { lastPress = performance.now(); });
 addEventListener('keydown', event => { if (event.key === ' ') lastPress = performance.now(); });
 // the forms that the reader has changed; by their addresses, since a renewal may replace them
 const touched = new Set();
@@ -205,7 +205,7 @@ async function renewPreview({post, body}, request) {
   const now = previewIn(page, {post, body});
   const what = dialog.querySelector('#ask-what');
   // another version than the reader has seen needs a question, which the confirmation asks
-  if (named(now) && named(now) !== named(what.textContent)) return;
+  if (named(now) && named(now) !== named(what.textContent)) { dialog.querySelector('#ask-ok').hidden = false; return; }
   if (now !== what.textContent) offerVersions({what: now});
   what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
 }
@@ -274,6 +274,7 @@ function offerVersions({what = ''}) {
   dialog.querySelector('#ask-versions').replaceChildren(...[...quarantineButtons(what), ...what.includes('press "Roll back" beside') ? servedButtons() : []]
     .map(button => Object.assign(button.cloneNode(), {textContent: `${button.textContent} ${JSON.parse(button.dataset.body).version}`})),
   ...stop ? stopOffer(regions?.split(',')) : []);
+  dialog.querySelector('#ask-ok').hidden = isEmergency(pressed.dataset) && !named(what);
 }
 
 // What is changed after the press would not be sent.
@@ -335,9 +336,9 @@ async function unseenServing(button, body) {
   const shown = dialog.querySelector('#ask-what').textContent;
   const news = stopped ? `By now ${model} is not served in ${stopped.join(', ')}, so all users there get ${version} at once, without a canary.`
     : `This node does not say whether ${model} was stopped meanwhile; all users would then get ${version} at once.`;
-  const known = [version, ...button.dataset.stables?.split(' ') ?? []];
-  const arrived = new Set(serving?.items?.filter(({region, stable}) => regions.includes(region) && stable && !known.includes(stable))
-    .map(({stable}) => `By now ${stable} is served, and ${version} would replace it.`));
+  const known = button.dataset.stables?.split(' ') ?? [];
+  const arrived = serving?.items?.filter(({region, stable}) => regions.includes(region) && stable && stable !== version && !known.includes(`${region}=${stable}`))
+    .map(({region, stable}) => `By now ${region} serves ${stable}, and ${version} would replace it.`) ?? [];
   return [...stopped?.length === 0 ? [] : [news], ...arrived].filter(sentence => !shown.includes(sentence)).join(' ');
 }
 
@@ -375,12 +376,13 @@ async function unseenLoss(button) {
   return losses(now).some(loss => !losses(shown).includes(loss)) ? `By now: ${now}` : undefined;
 }
 
+const isEmergency = ({post, body}) => post.endsWith('/rollback') && !JSON.parse(body).version;
 const named = words => words?.match(/As of now that is (\S+):/)?.[1];
 
 // The newest version may by now be another, such as somebody's fix. It is urgent, so it waits only a moment for the page.
 // A node may be behind without knowing it, so the request always names a version that the reader has seen.
 async function unseenVersion({dataset: {post, body, what}}) {
-  if (!post.endsWith('/rollback') || JSON.parse(body).version) return undefined;
+  if (!isEmergency({post, body})) return undefined;
   const shown = named(dialog.querySelector('#ask-what').textContent);
   const request = sent;
   const page = await pageNow(shown ? 1000 : PATIENCE);
@@ -437,7 +439,7 @@ async function send() {
   if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
-  const emergency = post.endsWith('/rollback') && !JSON.parse(pressed.dataset.body).version;
+  const emergency = isEmergency(pressed.dataset);
   const unsure = emergency && (!silence.hidden || content.querySelector('#cut-off .band'));
   const version = emergency && named(dialog.querySelector('#ask-what').textContent);
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }

@@ -77,17 +77,31 @@ class StaleDialogTest extends RollbackDialogSetUp {
 
         assertThat(browser.value("document.querySelector('#ask-versions').textContent").asText())
                 .isEqualTo("Roll back v2");
+        assertThat(browser.value("document.querySelector('#ask-ok').checkVisibility()").asBoolean()).isFalse();
     }
 
     @Test
     void a_rollout_asks_again_if_it_would_replace_a_version_that_arrived_behind_its_dialog() throws Exception {
         press(Town.OPERATOR.id(), MODEL, "Roll out");
-        assertThat(browser.value("ask.innerText").asText()).contains("v2 is to replace v1");
+        assertThat(browser.value("ask.innerText").asText()).contains("v2 is to replace v1 in eu-west");
         Moves.register(region, Town.V3);
         Moves.replace(region, Town.V3, Town.EU);
         confirmUntil(ANSWERED);
 
-        assertThat(browser.value("ask.innerText").asText()).contains("By now v3 is served, and v2 would replace it");
+        assertThat(browser.value("ask.innerText").asText())
+                .contains("By now eu-west serves v3, and v2 would replace it");
+    }
+
+    @Test
+    void a_rollout_asks_again_if_a_colleague_has_rolled_its_version_back_in_one_region() throws Exception {
+        Moves.replace(region, Town.V2, Town.EU);
+        press(Town.OPERATOR.id(), MODEL, "Roll out");
+        region.as(Town.OPERATOR).post("/v1/models/digits/rollback",
+                "{\"version\": \"v2\", \"regions\": [\"eu-west\"], \"reason\": \"harm\"}");
+        Moves.confirm(region, Town.EU);
+        confirmUntil(ANSWERED);
+
+        assertThat(browser.value("ask.innerText").asText()).contains("By now eu-west serves v1");
     }
 
     @Test
