@@ -33,6 +33,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.apache.commons.math3.distribution.BinomialDistribution;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,7 +62,7 @@ class RecoveryTest {
         Recovery.RecoveryResult result = finding(BASELINE, window(1_000, 0, 948));
 
         assertThat(result.recovered()).isTrue();
-        assertThat(result.basis()).contains("accuracy: 5.20 % bad of 1000, 5.00 % before, at most 17.92 % is well");
+        assertThat(result.basis()).contains("accuracy: 5.20 % bad of 1000, 5.00 % before, at most 19.30 % is well");
     }
 
     @Test
@@ -163,7 +165,7 @@ class RecoveryTest {
 
     @ParameterizedTest
     @CsvSource({"20000, 20000, 0, false", "20000, 20000, 560, true", "2000, 2000, 0, false", "2000, 2000, 1, false",
-            "2000, 2000, 25, true", "1000, 20000, 0, false"})
+            "2000, 2000, 25, true", "1000, 20000, 0, false", "200, 20000, 0, false"})
     void a_rate_of_3_percent_without_a_margin_may_lose_half(long before, long users, long right, boolean recovered) {
         RegionPolicy policy = JudgedUsers
                 .subject("{abTest: {}}", "{name: accuracy, kind: rate, bad: decrease, labelWindow: 1m}", "30s")
@@ -181,6 +183,36 @@ class RecoveryTest {
         var recovery = new Recovery(0, List.of(counts("error_rate", 200_000, 20)), window(20_000, errors, 0));
 
         assertThat(recovery.result(policy).orElseThrow().recovered()).isEqualTo(recovered);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            promoteWithin: {absolute: 0.01} | 50 | 0.05
+            promoteWithin: {absolute: 0.01} | 100 | 0.05
+            critical: true | 10 | 0.2
+            """)
+    void users_who_fare_as_before_call_no_person_although_the_baseline_is_small(String field, int before, double rate) {
+        RegionPolicy policy = JudgedUsers
+                .subject("{abTest: {}}", "{name: error_rate, kind: rate, bad: increase, " + field + "}", "30s")
+                .policy();
+        var luck = new BinomialDistribution(before, rate);
+
+        assertThat(IntStream.rangeClosed(0, before)
+                .filter(bad -> !new Recovery(0, List.of(counts("error_rate", before, bad)),
+                        window(1_000, Math.round(1_000 * rate), 0)).result(policy).orElseThrow().recovered())
+                .mapToDouble(luck::probability).sum()).isLessThan(0.002);
+    }
+
+    @Test
+    void a_baseline_of_one_label_leaves_the_errors_to_judge_by() {
+        RegionPolicy policy = JudgedUsers
+                .subject("{abTest: {}}",
+                        "{name: accuracy, kind: rate, bad: decrease, promoteWithin: {absolute: 0.05}, labelWindow: 1m}",
+                        "30s")
+                .policy();
+
+        assertThat(new Recovery(0, List.of(counts("accuracy", 1, 0)), window(1_000, 0, 800)).result(policy))
+                .hasValueSatisfying(result -> assertThat(result.basis()).startsWith("error_rate: 0.00 % bad"));
     }
 
     @Test

@@ -20,7 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apache.commons.math3.special.Beta;
 
 /**
  * What a region's users got since it went back, beside what stable gave them while the canary ran.
@@ -33,8 +32,8 @@ import org.apache.commons.math3.special.Beta;
 public record Recovery(long since, List<MetricCounts> baseline, boolean unused, ArmWindow seen) {
     private static final double DEFAULT_TOLERANCE = 0.05;
     private static final double STANDARD_ERRORS = 3;
-    /** The chance of a normal value beyond so many standard errors. */
-    private static final double BY_CHANCE = 0.00135;
+    /** Among very few users, one who gives up is no overload. */
+    private static final double STRAY_USERS = 1.5;
     private static final long ENOUGH = 50;
     private static final BigDecimal HALF = new BigDecimal("0.5");
 
@@ -68,7 +67,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     /**
      * Compares each metric with its baseline. It is well if it is no worse than the baseline by more than {@code promoteWithin}, or by half
      * without it; a rate then also if it meets its {@code slo}.
-     * Three standard errors of the difference are added to each. A metric of which the analysis had seen nothing yet is left out, and so is a
+     * What chance explains is added to each: three standard errors, or a {@link ToleratedRate}'s bounds. A metric of which the analysis had seen nothing yet is left out, and so is a
      * quantile or mean of fewer than {@value #ENOUGH} users, whose spread is unknown; if nobody remembers any
      * whose labels come within the window, errors may reach that margin or the {@code slo}, and nothing else is judged. Users are not well while more than one in twenty finds no room or gives up in the queue.
      *
@@ -78,8 +77,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         if (!AnalysisSettings.judges(policy)) {
             return Optional.of(new RecoveryResult(true, "the policy has no metrics to judge by"));
         }
-        if (rate("turned away", seen.visits().unanswered(), Math.max(1, seen.visits().arrivals()), ArmCounts.NONE,
-                DEFAULT_TOLERANCE).filter(room -> !room.well()).isPresent()) {
+        if (seen.visits().unanswered() > DEFAULT_TOLERANCE * seen.visits().arrivals() + STRAY_USERS) {
             return Optional.of(new RecoveryResult(false, seen.visits().unanswered() + " of " + seen.visits().arrivals()
                     + " users were turned away or gave up, since the version is overloaded"));
         }
@@ -126,72 +124,41 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS).findFirst()
                 .map(rule -> Math.max(tolerance(rule), rule.slo().orElse(BigDecimal.ZERO).doubleValue()))
                 .orElse(DEFAULT_TOLERANCE);
-        return figure("error_rate", seen.errors(), seen.requests(), 0, allowed,
-                rateError(allowed, seen.requests()));
+        return figure("error_rate", seen.errors(), seen.requests(), 0, ToleratedRate.fixed(allowed));
     }
 
     private Optional<Figure> rate(MetricRule rule) {
         long trials = Feed.trials(rule, seen);
-        return before(rule).filter(before -> trials > 0).flatMap(before -> rate(rule.name(), Feed.harmful(rule, seen),
-                trials, before, tolerance(rule, before, trials)));
+        return before(rule).filter(before -> trials > 0)
+                .flatMap(before -> figure(rule.name(), Feed.harmful(rule, seen), trials,
+                        before.bad() / (double) before.n(),
+                        tolerated(rule, before)));
     }
 
-    /** A margin in proportion to a rare event is next to nothing, so a few events are added to it. */
-    private static double tolerance(MetricRule rule, ArmCounts baseline, long trials) {
+    private static ToleratedRate tolerated(MetricRule rule, ArmCounts baseline) {
+        return ToleratedRate.after(baseline, bad -> bad + tolerance(rule, bad));
+    }
+
+    private static double tolerance(MetricRule rule, double bad) {
         if (rule.promoteWithin().filter(Boundary.Absolute.class::isInstance).isPresent()) {
             return tolerance(rule);
         }
         boolean more = rule.bad() == MetricRule.Bad.INCREASE;
-        double bad = baseline.bad() / (double) baseline.n();
         double before = more ? bad : 1 - bad;
         double toSlo = rule.slo().filter(slo -> rule.promoteWithin().isEmpty())
                 .map(slo -> (more ? 1 : -1) * (slo.doubleValue() - before)).orElse(0.0);
-        return Math.min(DEFAULT_TOLERANCE, Math.max(toSlo, Math.abs(limit(rule, before, more) - before))
-                + STANDARD_ERRORS / baseline.n() + 1.0 / trials);
-    }
-
-    private static Optional<Figure> rate(String name, long bad, long trials, ArmCounts baseline, double tolerance) {
-        double before = baseline.bad() / (double) Math.max(1, baseline.n());
-        Optional<Figure> usual = figure(name, bad, trials, before, tolerance,
-                StrictMath.hypot(rateError(before, trials), rateError(before, baseline.n())));
-        String words = words(name, bad, trials, before);
-        if (usual.stream().allMatch(Figure::well) && tooFewGood(trials - bad, trials, baseline, tolerance)) {
-            return Optional.of(new Figure(false, words + ", which chance does not explain"));
-        }
-        return usual.or(() -> Optional.of(new Figure(true, words + ", which may be chance"))
-                .filter(judged -> tooFewGood(0, trials, baseline, tolerance)));
-    }
-
-    /**
-     * The exact test of two rates of rare events, whose loss standard errors overlook: given their sum, the good trials of the watch are
-     * binomial.
-     */
-    private static boolean tooFewGood(long good, long trials, ArmCounts baseline, double tolerance) {
-        long goodBefore = baseline.n() - baseline.bad();
-        double expected = trials * (goodBefore / (double) Math.max(1, baseline.n()) - tolerance);
-        return expected > good
-                && Beta.regularizedBeta(goodBefore / (goodBefore + expected), goodBefore, good + 1.0) < BY_CHANCE;
-    }
-
-    private static String words(String name, long bad, long trials, double before) {
-        return String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before", name, 100.0 * bad / trials, trials,
-                100 * before);
+        return Math.min(DEFAULT_TOLERANCE, Math.max(toSlo, Math.abs(limit(rule, before, more) - before)));
     }
 
     /** Empty if the rate is beyond its tolerance, but the trials are so few that chance would explain any rate. */
-    private static Optional<Figure> figure(String name, long bad, long trials, double before, double tolerance,
-            double standardError) {
-        double rate = bad / (double) trials;
-        double limit = before + tolerance + STANDARD_ERRORS * standardError;
-        String words = words(name, bad, trials, before);
-        return limit < 1
-                ? Optional.of(new Figure(rate <= limit,
-                        words + String.format(Locale.ROOT, ", at most %.2f %% is well", 100 * limit)))
-                : Optional.of(new Figure(true, words)).filter(any -> rate <= before + tolerance);
-    }
-
-    private static double rateError(double rate, long trials) {
-        return trials == 0 ? 0 : StrictMath.sqrt(StrictMath.max(rate * (1 - rate), 0.25 / trials) / trials);
+    private static Optional<Figure> figure(String name, long bad, long trials, double before, ToleratedRate tolerated) {
+        long most = tolerated.mostBad(trials);
+        String words = String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before", name, 100.0 * bad / trials,
+                trials, 100 * before);
+        return most < trials
+                ? Optional.of(new Figure(bad <= most,
+                        words + String.format(Locale.ROOT, ", at most %.2f %% is well", 100.0 * most / trials)))
+                : Optional.of(new Figure(true, words)).filter(any -> bad <= tolerated.rate() * trials);
     }
 
     /** What was seen, counted as the analysis counts, which closes no check while an arm is silent. */
@@ -248,10 +215,12 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         };
     }
 
+    /** Empty too if no number of users in the watch could show a loss against it. */
     private Optional<ArmCounts> before(MetricRule rule) {
         long least = rule.kind() == MetricRule.Kind.RATE ? 1 : ENOUGH;
         return baseline.stream().filter(c -> c.metric().equals(rule.name()) && c.stable().n() >= least).findFirst()
-                .map(MetricCounts::stable);
+                .map(MetricCounts::stable)
+                .filter(counts -> rule.kind() != MetricRule.Kind.RATE || tolerated(rule, counts).highest() < 1);
     }
 
     private static double tolerance(MetricRule rule) {
