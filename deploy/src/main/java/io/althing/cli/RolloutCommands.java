@@ -281,7 +281,7 @@ final class RolloutCommands {
                 seen.or(() -> Optional.of(before.path("rollout").path("revision").asLong())));
         if (!before.path("waivable").isEmpty()) {
             cluster.progress("going on without evidence: " + Views.join(before.path("waivable")));
-        } else if (before.has("waivable") && !before.has("waived")) {
+        } else if (before.has("waivable")) {
             cluster.progress(
                     "this waives no further evidence. If a region has asked, the canary has got worse since,"
                             + " there or in another region, and it asks again. Before you answer, read: althing rollout show "
@@ -314,7 +314,7 @@ final class RolloutCommands {
         // each person's approval counts, but two people who answer the same pause must end only one
         for (int left = verb.equals("approve") ? APPROVAL_TRIES : 1;; left--) {
             JsonNode before = seen.isPresent()
-                    ? RolloutWarnings.shownIfReadable(client, rollout)
+                    ? RolloutWarnings.shownIfReadable(client, rollout.value())
                     : client.need(ApiRequest.get("/v1/rollouts/" + rollout)).json();
             ApiRequest call = verb(rollout, verb, body)
                     .ifMatch(seen.orElse(before.path("rollout").path("revision").asLong()));

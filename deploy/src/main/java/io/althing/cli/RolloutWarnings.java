@@ -8,7 +8,6 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
 import java.util.List;
 import java.util.Set;
 
@@ -44,7 +43,7 @@ final class RolloutWarnings {
     }
 
     /** An empty object if the rollout cannot be read; a change at a named revision does not need it. */
-    static JsonNode shownIfReadable(ApiClient client, RolloutId rollout) {
+    static JsonNode shownIfReadable(ApiClient client, String rollout) {
         try {
             return client.need(ApiRequest.get("/v1/rollouts/" + rollout).briefly()).json();
         } catch (UserError unanswered) {
@@ -56,7 +55,9 @@ final class RolloutWarnings {
     static void ofWaiver(ClusterOptions cluster, JsonNode shown) {
         if (shown.has("waived")) {
             cluster.progress("warning: " + Views.join(shown.path("waived"))
-                    + " may already go on without evidence, by an"
+                    + " may already go on without evidence for "
+                    + Views.text(shown.path("rollout"), "model") + " " + Views.text(shown.path("rollout"), "version")
+                    + ", by an"
                     + " earlier --without-evidence or by policy; to take the version back: althing rollout abort "
                     + Views.text(shown.path("rollout"), "id") + " --reason TEXT");
         }

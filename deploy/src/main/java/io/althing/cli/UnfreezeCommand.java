@@ -57,16 +57,20 @@ final class UnfreezeCommand implements Callable<Integer> {
             return cluster.print(remaining(client), (json, out) -> out.println("no freezes"));
         }
         List<String> segments = names.isEmpty() ? List.of() : released(client, id.get(), names);
-        Optional<List<JsonNode>> rollouts = names.isEmpty()
-                ? Optional.of(List.of())
-                : underWay(client, id.get(), Stream.concat(names.stream(), segments.stream()).toList());
+        Optional<List<JsonNode>> rollouts = underWay(client, id.get(),
+                Stream.concat(names.stream(), segments.stream()).toList());
+        List<JsonNode> before = rollouts.orElse(List.of()).stream()
+                .map(rollout -> RolloutWarnings.shownIfReadable(client, Views.text(rollout, "id"))).toList();
         ObjectNode body = JsonNodes.object().put("reason", reason);
         names.forEach(body.withArray("models")::add);
         JsonNode left = lift(client, id.get(), body);
         unnamed.ifPresent(found -> cluster.progress("this was " + FreezeCommand.line(found)));
-        rollouts.ifPresentOrElse(all -> all.forEach(rollout -> tellOf(client, rollout)), () -> cluster
-                .progress(
-                        "these models' rollouts could not be read; to see which go on: althing rollout list --active"));
+        before.forEach(shown -> RolloutWarnings.ofWaiver(cluster, shown));
+        if (!names.isEmpty()) {
+            rollouts.ifPresentOrElse(all -> all.forEach(rollout -> tellOf(client, rollout)), () -> cluster
+                    .progress(
+                            "these models' rollouts could not be read; to see which go on: althing rollout list --active"));
+        }
         String lifted = "freeze " + id.get() + " is lifted"
                 + (names.isEmpty() ? "" : " for " + String.join(", ", names))
                 + (segments.isEmpty() ? "" : ", and with that for the segments " + String.join(", ", segments));
@@ -97,7 +101,7 @@ final class UnfreezeCommand implements Callable<Integer> {
         RolloutWarnings.ofWaits(cluster, client, rollout);
     }
 
-    /** The rollouts of these models that the freeze holds; empty if they cannot be read. */
+    /** The rollouts that the freeze holds, of these models or of all; empty if they cannot be read. */
     private static Optional<List<JsonNode>> underWay(ApiClient client, String id, List<String> models) {
         var own = new Actor.Limits(models, List.of());
         try {

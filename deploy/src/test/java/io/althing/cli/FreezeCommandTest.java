@@ -199,6 +199,18 @@ class FreezeCommandTest {
     }
 
     @Test
+    void whoever_lifts_a_whole_freeze_is_told_of_a_waiver() {
+        String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"version\": \"v2\", \"state\": \"running\", \"scope\": [\"eu\"]}";
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
+                .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200, list(rollout))
+                .answer("GET /v1/rollouts/R1", 200, "{\"rollout\": " + rollout + ", \"waived\": [\"eu\"]}")
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list());
+
+        assertThat(run("unfreeze")).isZero();
+        assertThat(told.toString()).contains("eu may already go on without evidence for iris v2");
+    }
+
+    @Test
     void a_refused_name_among_several_says_that_the_others_stay_frozen() {
         region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
                 .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200, list())
