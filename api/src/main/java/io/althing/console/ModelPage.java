@@ -231,12 +231,11 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         .orElse("");
     }
 
-    /** Each region's stable version, and the one that it monitors, as {@code REGION=VERSION} with spaces between them. */
+    /** The version that a rollout would replace in each region, as {@code REGION=VERSION} with spaces between them. */
     public String stables() {
         return serving.stream()
-                .flatMap(place -> Stream.concat(place.target().stable().stream(), place.toBeReplaced().stream())
-                        .map(version -> place.target().region() + "=" + version))
-                .distinct().collect(Collectors.joining(" "));
+                .flatMap(place -> place.toBeReplaced().map(version -> place.target().region() + "=" + version).stream())
+                .collect(Collectors.joining(" "));
     }
 
     /** Where the version comes from, as far as somebody said. */

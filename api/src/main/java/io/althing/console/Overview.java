@@ -272,7 +272,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
                         + " until a person ends the pause"
                         + (unconfirmed.isEmpty() ? "" : "; the step is not confirmed yet in " + unconfirmed)
                         + (unproven.isEmpty() ? "" : "; the analysis still lacks evidence in " + unproven)
-                        + (waived.isEmpty() ? "" : "; evidence is waived in " + waived),
+                        + (waived.isEmpty() ? "" : "; " + waived + " may go on without evidence"),
                         "/console/rollouts/" + rollout.id()));
     }
 

@@ -88,7 +88,8 @@ public record Promotion(List<Region> due, List<Region> early, boolean windows, L
         return Stream.of(sentence(ended, "no longer wait for a person at this step; timed pauses stay."),
                 sentence(ended.stream().filter(unproven::contains).toList(),
                         "go on unasked once the analysis has enough evidence, which it has not yet; under onInconclusive: promote, also without it after maxDuration."),
-                sentence(waived, "need no evidence for the remaining steps, up to all users, since that was waived."),
+                sentence(waived,
+                        "need no evidence for the remaining steps, up to all users, by a waiver or by policy."),
                 sentence(ended.equals(early) ? List.of() : early, "still wait for a person after a timed pause."),
                 sentence(closed,
                         opensWindows(action)

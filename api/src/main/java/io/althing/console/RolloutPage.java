@@ -13,13 +13,11 @@ import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
 import io.althing.registry.rules.Questions;
-import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
 import java.time.Instant;
@@ -39,7 +37,7 @@ import java.util.stream.Stream;
  * @param waivable the regions that a person can let go on without a result of their analysis
  * @param onAbort what an abort by the reader would change
  * @param refusal why the reader's approval would be refused
- * @param onStart the freezes, and what its beginning would end of the rollout before
+ * @param onStart the regions that get no canary, the freezes, and what its beginning would end of the rollout before
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<RegionButton> exits, Reach reach,
         Journey journey, boolean approvable,
@@ -237,17 +235,15 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
                 preview.abort(rollout), preview.reject(rollout),
-                approvable
-                        ? withoutCanary(state, rollout) + quarantine(state, rollout) + preview.refusedApproval(rollout)
-                        : "",
-                preview.nextRollout(rollout.model(), state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
-                        .filter(RegionRollout::open).map(RegionRollout::region).toList()),
+                approvable ? quarantine(state, rollout) + preview.refusedApproval(rollout) : "",
+                withoutCanary(state, rollout) + preview.nextRollout(rollout.model(),
+                        state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                                .filter(RegionRollout::open).map(RegionRollout::region).toList()),
                 waived(state, rollout) + preview.resumption(rollout.id()), List.of(),
                 ballots(state, rollout, List.of()),
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());
     }
 
-    /** The reason of the request has overridden it, perhaps unknowingly. */
     private static String withoutCanary(RegistryState state, Rollout rollout) {
         String regions = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream().filter(RegionRollout::open)
                 .map(RegionRollout::region)
@@ -260,6 +256,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                         + " at once, without a canary. ";
     }
 
+    /** The reason of the request has overridden it, perhaps unknowingly. */
     private static String quarantine(RegistryState state, Rollout rollout) {
         return state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                 .flatMap(version -> Segments.quarantine(state, version))

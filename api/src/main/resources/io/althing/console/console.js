@@ -205,10 +205,15 @@ async function renewPreview({post, body}, request) {
   const now = previewIn(page, {post, body});
   const what = dialog.querySelector('#ask-what');
   // another version than the reader has seen needs a question, which the confirmation asks
-  if (named(now) && named(now) !== named(what.textContent)) { dialog.querySelector('#ask-ok').hidden = false; return; }
+  if (named(now) && named(what.textContent) && named(now) !== named(what.textContent)) return;
   if (now !== what.textContent) offerVersions({what: now});
   what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
 }
+
+// whoever follows a refusal's advice in another tab comes back to a dialog that has no button to check again
+document.addEventListener('visibilitychange', () => {
+  if (!document.hidden && dialog.open && dialog.querySelector('#ask-ok').hidden) renewPreview(pressed.dataset, sent);
+});
 
 function ask(button, reason = '') {
   pressed = button;
@@ -282,7 +287,7 @@ function lock(sending) {
   const ok = dialog.querySelector('#ask-ok');
   ok.disabled = dialog.querySelector('#ask-regions').disabled = dialog.querySelector('#ask-words').readOnly = sending;
   // a disabled button loses the focus
-  if (!sending && document.activeElement === document.body) ok.focus();
+  if (!sending && document.activeElement === document.body) (ok.hidden ? dialog.querySelector('#ask-cancel') : ok).focus();
 }
 
 function offerRegions({regions, unserved}) {
@@ -336,9 +341,12 @@ async function unseenServing(button, body) {
   const shown = dialog.querySelector('#ask-what').textContent;
   const news = stopped ? `By now ${model} is not served in ${stopped.join(', ')}, so all users there get ${version} at once, without a canary.`
     : `This node does not say whether ${model} was stopped meanwhile; all users would then get ${version} at once.`;
+  // a node that has answered that read is not behind
+  const now = stopped && await buttonNow('[data-stables]', PATIENCE);
   const known = button.dataset.stables?.split(' ') ?? [];
-  const arrived = serving?.items?.filter(({region, stable}) => regions.includes(region) && stable && stable !== version && !known.includes(`${region}=${stable}`))
-    .map(({region, stable}) => `By now ${region} serves ${stable}, and ${version} would replace it.`) ?? [];
+  const arrived = now?.stables.split(' ').filter(pair => !known.includes(pair)).map(pair => pair.split('='))
+    .filter(([region, stable]) => regions.includes(region) && stable !== version)
+    .map(([region, stable]) => `By now ${region} serves ${stable}, and ${version} would replace it.`) ?? [];
   return [...stopped?.length === 0 ? [] : [news], ...arrived].filter(sentence => !shown.includes(sentence)).join(' ');
 }
 

@@ -105,6 +105,17 @@ class StaleDialogTest extends RollbackDialogSetUp {
     }
 
     @Test
+    void a_refusal_gives_way_to_the_rollback_that_is_possible_when_the_reader_returns_to_the_tab() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Emergency rollback");
+        assertThat(browser.value("ask.innerText").asText()).contains("would be refused");
+        Moves.replace(region, Town.V2, Town.EU);
+
+        browser.value("document.dispatchEvent(new Event('visibilitychange'))");
+
+        browser.await("ask.innerText.includes('that is v2') && document.querySelector('#ask-ok').checkVisibility()");
+    }
+
+    @Test
     void an_operator_of_one_region_is_offered_only_its_versions() throws Exception {
         region.as(Town.ADMIN).put("/v1/tokens/" + Sha256.of("secret"),
                 "{\"holder\": \"eve\", \"roles\": [\"operator\"], \"regions\": [\"eu-west\"]}");

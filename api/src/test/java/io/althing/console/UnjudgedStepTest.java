@@ -37,7 +37,7 @@ class UnjudgedStepTest {
         assertThat(dialog(id, "End pauses")).contains("ap-south will need no evidence")
                 .doesNotContain("enough evidence");
         assertThat(Overview.of(town.state(), Optional.empty(), FRAME, new PastRollouts()).needs().toString())
-                .contains("evidence is waived in ap-south");
+                .contains("ap-south may go on without evidence");
 
         town.does(Town.OPERATOR, new Command.PauseRollout(id, "lunch"));
         assertThat(dialog(id, "Resume")).contains("ap-south may already go on without evidence");
