@@ -5,6 +5,7 @@ import static io.althing.registry.Town.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.rules.StepGates;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,5 +29,18 @@ class UnconfirmedRollbackTest {
         assertThat(told(id, Town.EU)).as("it never had the version").doesNotContain("may still serve");
         town.confirm(AP);
         assertThat(told(id, AP)).doesNotContain("may still serve");
+    }
+
+    @Test
+    void the_wait_for_a_region_that_was_taken_out_names_its_end() {
+        Town running = Town.serving();
+        RolloutId id = running.rollout(Town.V2);
+        running.advance(id, Town.AP);
+        running.confirmAll();
+        running.does(Town.OPERATOR, new Command.RollbackModel(Town.DIGITS, Optional.of(Town.V2), Optional.empty(),
+                List.of(Town.AP), "its agent is down"));
+
+        assertThat(StepGates.told(running.state(), id, Town.AP, StepGates.clock(running.state(), Town.NOON))
+                .orElseThrow().detail()).contains("has not confirmed", "ends only once the region is absent, after");
     }
 }

@@ -90,6 +90,16 @@ public final class Silence {
                                 : ""));
     }
 
+    /** A region that a person has taken out still holds a running rollout up, and no command shortens that. For people only. */
+    static Optional<StepGates.Wait> ofLeaving(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait) {
+        return wait.rule().equals("unconfirmed") && place.part().phase() == RegionRollout.Phase.ROLLED_BACK
+                && warning(state, place.part().region()).isEmpty()
+                        ? StepGates.wait(wait.rule(), wait.detail() + "; if its agent stays away, the rollout ends only"
+                                + " once the region is absent, after " + PolicyRanges.duration(limit(state))
+                                + " of silence")
+                        : Optional.empty();
+    }
+
     /**
      * A region whose heartbeat is overdue may have rolled its canary back, or seen it fail, since it passed its step. Its first heartbeat may come
      * long before that news, as while a restarted agent loads its models.

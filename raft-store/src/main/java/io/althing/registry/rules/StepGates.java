@@ -68,7 +68,7 @@ public final class StepGates {
                         Questions.withWaiver(state, place, Freezes.beside(state, place, wait, now.time())
                                 .or(() -> Questions.failing(state, place, wait))
                                 .or(() -> withoutPass(state, place, wait))
-                                .or(() -> lingering(state, place, wait))
+                                .or(() -> lingering(state, place, wait)).or(() -> Silence.ofLeaving(state, place, wait))
                                 .or(() -> RolloutLimit.told(state, place.rollout(), wait, now.time()))
                                 .orElse(wait))))
                 .map(whole -> Approvals.told(state, rollout, clock(state).agreedMillis(), whole))
