@@ -283,8 +283,8 @@ final class RolloutCommands {
             cluster.progress("going on without evidence: " + Views.join(before.path("waivable")));
         } else if (before.has("waivable")) {
             cluster.progress(
-                    "this waives no further evidence. If a region has asked, the canary has got worse since,"
-                            + " there or in another region, and it asks again. Before you answer, read: althing rollout show "
+                    "this waives no further evidence. A region asks again if its time to measure has run out, or if the"
+                            + " canary has got worse since it asked, there or in another region. Before you answer, read: althing rollout show "
                             + rollout);
         }
         return exit;

@@ -170,7 +170,8 @@ class RolloutAbortTest {
     @ParameterizedTest
     @CsvSource({"'\"us-east\"', without evidence: us-east", "'', waives no further evidence"})
     void a_resume_says_which_regions_go_on_without_evidence(String regions, String words) {
-        us.answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"revision\": 9}, \"waivable\": [" + regions + "]}")
+        us.answer("GET /v1/rollouts/" + ID, 200,
+                "{\"rollout\": {\"revision\": 9}, \"waived\": [\"eu-west\"], \"waivable\": [" + regions + "]}")
                 .answer("POST /v1/rollouts/" + ID + "/resume", 200, ROLLOUT.replace("aborted", "running"));
 
         assertThat(run("rollout", "resume", ID, "--without-evidence")).contains(words);
