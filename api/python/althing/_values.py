@@ -90,7 +90,10 @@ def _converted(value: Any) -> Any:
 def texts(values: Mapping[str, Any]) -> dict[str, str]:
     """Metrics and parameters, which the registry keeps as texts."""
     # a Series' own items() turns float32 into Python's floats
-    return {str(name.value if isinstance(name, Enum) else name): _text(value) for name, value in _by_name(values).items()}
+    found = {str(name.value if isinstance(name, Enum) else name): _text(value) for name, value in _by_name(values).items()}
+    if any(not name.strip() for name in found):
+        raise InvalidInput("a metric or parameter has no name; give each one a name")
+    return found
 
 
 def _by_name(values: Mapping[str, Any]) -> dict[str, Any]:

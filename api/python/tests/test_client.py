@@ -743,6 +743,9 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.InvalidInput, "the model answers numbers"):
             self.client.register(self.model, "v1", CLASSIFIER, examples={"inputs": ROWS, "outputs": ["cat", "dog"]})
 
+    def test_a_metric_needs_a_name(self):
+        self.assertRaisesRegex(althing.InvalidInput, "no name", _values.metrics, {"": 1})
+
     def test_an_array_of_one_number_is_a_metric_and_a_longer_one_gets_a_warning(self):
         with self.assertWarnsRegex(UserWarning, r"metrics \['folds'\]"):
             found = _values.metrics({"auc": array.array("d", [0.97]), "folds": [1, 2]})
