@@ -206,6 +206,11 @@ async function renewPreview({post, body}, request) {
   const what = dialog.querySelector('#ask-what');
   // another version than the reader has seen needs a question, which the confirmation asks
   if (named(now) && named(what.textContent) && named(now) !== named(what.textContent)) return;
+  // a refusal gives way to a rollback of what may be somebody's fix, for which the typed reason was not meant
+  if (named(now) && !named(what.textContent)) {
+    dialog.querySelector('#ask-words').value = '';
+    dialog.querySelector('#ask-fault').textContent = `By now this takes back ${named(now)}. If that version does harm, say why`;
+  }
   if (now !== what.textContent) offerVersions({what: now});
   what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
 }
@@ -279,7 +284,9 @@ function offerVersions({what = ''}) {
   dialog.querySelector('#ask-versions').replaceChildren(...[...quarantineButtons(what), ...what.includes('press "Roll back" beside') ? servedButtons() : []]
     .map(button => Object.assign(button.cloneNode(), {textContent: `${button.textContent} ${JSON.parse(button.dataset.body).version}`})),
   ...stop ? stopOffer(regions?.split(',')) : []);
-  dialog.querySelector('#ask-ok').hidden = isEmergency(pressed.dataset) && !named(what);
+  const ok = dialog.querySelector('#ask-ok');
+  ok.hidden = isEmergency(pressed.dataset) && !named(what);
+  if (ok.hidden && [ok, document.body].includes(document.activeElement)) dialog.querySelector('#ask-cancel').focus();
 }
 
 // What is changed after the press would not be sent.
@@ -287,7 +294,7 @@ function lock(sending) {
   const ok = dialog.querySelector('#ask-ok');
   ok.disabled = dialog.querySelector('#ask-regions').disabled = dialog.querySelector('#ask-words').readOnly = sending;
   // a disabled button loses the focus
-  if (!sending && document.activeElement === document.body) (ok.hidden ? dialog.querySelector('#ask-cancel') : ok).focus();
+  if (!sending && document.activeElement === document.body) ok.focus();
 }
 
 function offerRegions({regions, unserved}) {
@@ -346,7 +353,8 @@ async function unseenServing(button, body) {
   const known = button.dataset.stables?.split(' ') ?? [];
   const arrived = now?.stables.split(' ').filter(pair => !known.includes(pair)).map(pair => pair.split('='))
     .filter(([region, stable]) => regions.includes(region) && stable !== version)
-    .map(([region, stable]) => `By now ${region} serves ${stable}, and ${version} would replace it.`) ?? [];
+    .map(([region, stable]) => `By now ${region} serves ${stable}, and ${version} would replace it.`)
+    ?? (stopped ? [`This node does not say which version ${version} would replace by now.`] : []);
   return [...stopped?.length === 0 ? [] : [news], ...arrived].filter(sentence => !shown.includes(sentence)).join(' ');
 }
 
@@ -513,6 +521,7 @@ async function send() {
     if (said?.detail?.includes('To serve nothing: ')) offerVersions({what: said.detail});
     if (emergency && said?.rule === 'rolled-back-already') {
       fault.textContent = fault.textContent.replace(/(\. If another version does harm|; to take ).*|$/, '. If another version does harm, cancel and press "Roll back" beside it');
+      renewPreview(pressed.dataset, sent);
     }
   } else if (outcome) {
     await confirmed(outcome, sent);

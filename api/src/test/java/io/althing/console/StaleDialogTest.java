@@ -113,6 +113,18 @@ class StaleDialogTest extends RollbackDialogSetUp {
         browser.value("document.dispatchEvent(new Event('visibilitychange'))");
 
         browser.await("ask.innerText.includes('that is v2') && document.querySelector('#ask-ok').checkVisibility()");
+        assertThat(browser.value("ask.querySelector('form').checkValidity()").asBoolean())
+                .as("the reason for another version would confirm it").isFalse();
+    }
+
+    @Test
+    void a_rollout_asks_again_if_the_node_does_not_say_what_it_would_replace() throws Exception {
+        press(Town.OPERATOR.id(), MODEL, "Roll out");
+        browser.value(
+                "const real = fetch; window.fetch = (to, how) => how.cache ? Promise.reject() : real(to, how); true");
+        confirmUntil(ANSWERED);
+
+        assertThat(browser.value("ask.innerText").asText()).contains("does not say which version v2 would replace");
     }
 
     @Test
