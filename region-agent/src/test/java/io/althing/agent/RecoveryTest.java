@@ -189,7 +189,7 @@ class RecoveryTest {
     @CsvSource(delimiter = '|', textBlock = """
             promoteWithin: {absolute: 0.01} | 50 | 0.05
             promoteWithin: {absolute: 0.01} | 100 | 0.05
-            critical: true | 10 | 0.2
+            critical: true | 10 | 0.05
             """)
     void users_who_fare_as_before_call_no_person_although_the_baseline_is_small(String field, int before, double rate) {
         RegionPolicy policy = JudgedUsers
@@ -212,7 +212,25 @@ class RecoveryTest {
                 .policy();
 
         assertThat(new Recovery(0, List.of(counts("accuracy", 1, 0)), window(1_000, 0, 800)).result(policy))
-                .hasValueSatisfying(result -> assertThat(result.basis()).startsWith("error_rate: 0.00 % bad"));
+                .hasValueSatisfying(result -> assertThat(result.basis()).startsWith("error_rate: 0.00 % bad")
+                        .endsWith("to judge accuracy"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "2", "10", "50"})
+    void a_small_baseline_does_not_excuse_errors_for_a_fifth_of_the_users(long before) {
+        assertThat(finding(List.of(counts("error_rate", before, 0)), window(2_000, 400, 0)).recovered()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19780, true", "18820, false"})
+    void an_odds_ratio_is_one_of_the_bad_outcomes(long right, boolean recovered) {
+        RegionPolicy policy = JudgedUsers.subject("{abTest: {}}",
+                "{name: accuracy, kind: rate, bad: decrease, promoteWithin: {oddsRatio: 1.2}, labelWindow: 1m}", "30s")
+                .policy();
+        var recovery = new Recovery(0, List.of(counts("accuracy", 20_000, 200)), window(20_000, 0, right));
+
+        assertThat(recovery.result(policy).orElseThrow().recovered()).isEqualTo(recovered);
     }
 
     @Test

@@ -34,6 +34,8 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     private static final double STANDARD_ERRORS = 3;
     /** Among very few users, one who gives up is no overload. */
     private static final double STRAY_USERS = 1.5;
+    /** However few users a baseline has, it is not taken to hide more failed requests than this share. */
+    private static final double UNSEEN_ERRORS = 0.1;
     private static final long ENOUGH = 50;
     private static final BigDecimal HALF = new BigDecimal("0.5");
 
@@ -94,7 +96,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
                     : level(rule, now.getOrDefault(rule.name(), ArmCounts.NONE));
             well &= figure.filter(f -> !f.well()).isEmpty();
             figure.map(Figure::words).ifPresent(words::add);
-            if (figure.isEmpty() && before(rule).isPresent()) {
+            if (figure.isEmpty() && counted(rule).isPresent()) {
                 unjudged.add(rule.name());
             }
         }
@@ -136,7 +138,10 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     }
 
     private static ToleratedRate tolerated(MetricRule rule, ArmCounts baseline) {
-        return ToleratedRate.after(baseline, bad -> bad + tolerance(rule, bad));
+        ToleratedRate tolerated = ToleratedRate.after(baseline, bad -> bad + tolerance(rule, bad));
+        return MetricNames.source(rule) == MetricNames.Source.REQUESTS
+                ? new ToleratedRate(tolerated.rate(), Math.min(tolerated.highest(), tolerated.rate() + UNSEEN_ERRORS))
+                : tolerated;
     }
 
     private static double tolerance(MetricRule rule, double bad) {
@@ -147,7 +152,10 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         double before = more ? bad : 1 - bad;
         double toSlo = rule.slo().filter(slo -> rule.promoteWithin().isEmpty())
                 .map(slo -> (more ? 1 : -1) * (slo.doubleValue() - before)).orElse(0.0);
-        return Math.min(DEFAULT_TOLERANCE, Math.max(toSlo, Math.abs(limit(rule, before, more) - before)));
+        double margin = rule.promoteWithin().orElse(new Boundary.Relative(HALF)) instanceof Boundary.OddsRatio odds
+                ? odds.value().doubleValue() * bad / (1 - bad + odds.value().doubleValue() * bad) - bad
+                : Math.abs(limit(rule, before, more) - before);
+        return Math.min(DEFAULT_TOLERANCE, Math.max(toSlo, margin));
     }
 
     /** Empty if the rate is beyond its tolerance, but the trials are so few that chance would explain any rate. */
@@ -215,12 +223,16 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
         };
     }
 
-    /** Empty too if no number of users in the watch could show a loss against it. */
+    /** The baseline, unless no number of users in the watch could show a loss against it. */
     private Optional<ArmCounts> before(MetricRule rule) {
+        return counted(rule)
+                .filter(counts -> rule.kind() != MetricRule.Kind.RATE || tolerated(rule, counts).highest() < 1);
+    }
+
+    private Optional<ArmCounts> counted(MetricRule rule) {
         long least = rule.kind() == MetricRule.Kind.RATE ? 1 : ENOUGH;
         return baseline.stream().filter(c -> c.metric().equals(rule.name()) && c.stable().n() >= least).findFirst()
-                .map(MetricCounts::stable)
-                .filter(counts -> rule.kind() != MetricRule.Kind.RATE || tolerated(rule, counts).highest() < 1);
+                .map(MetricCounts::stable);
     }
 
     private static double tolerance(MetricRule rule) {
