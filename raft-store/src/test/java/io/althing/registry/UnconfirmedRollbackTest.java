@@ -41,6 +41,7 @@ class UnconfirmedRollbackTest {
                 List.of(Town.AP), "its agent is down"));
 
         assertThat(StepGates.told(running.state(), id, Town.AP, StepGates.clock(running.state(), Town.NOON))
-                .orElseThrow().detail()).contains("has not confirmed", "ends only once the region is absent, after");
+                .orElseThrow().detail())
+                .contains("has not confirmed", "end by up to", "althing region absent ap-south");
     }
 }

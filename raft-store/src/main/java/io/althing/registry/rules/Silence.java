@@ -90,14 +90,15 @@ public final class Silence {
                                 : ""));
     }
 
-    /** A region that a person has taken out still holds a running rollout up, and no command shortens that. For people only. */
+    /** A region that a person has taken out still holds the end of a running rollout up. For people only. */
     static Optional<StepGates.Wait> ofLeaving(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait) {
         return wait.rule().equals("unconfirmed") && place.part().phase() == RegionRollout.Phase.ROLLED_BACK
-                && warning(state, place.part().region()).isEmpty()
-                        ? StepGates.wait(wait.rule(), wait.detail() + "; if its agent stays away, the rollout ends only"
-                                + " once the region is absent, after " + PolicyRanges.duration(limit(state))
-                                + " of silence")
-                        : Optional.empty();
+                ? StepGates.wait(wait.rule(),
+                        wait.detail() + "; if its agent stays away, that delays the rollout's end by up to "
+                                + PolicyRanges.duration(limit(state))
+                                + ", unless two operators run: althing region absent "
+                                + place.part().region() + " --reason TEXT")
+                : Optional.empty();
     }
 
     /**
