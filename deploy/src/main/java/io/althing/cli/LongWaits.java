@@ -22,7 +22,7 @@ final class LongWaits {
     /** The event of a pause offers a resume, a waiver and an abort without these. */
     private static final Pattern CAUTION = Pattern
             .compile(
-                    "^Before you answer, .*?agent's view|\\S+ may take its remaining steps without evidence|An abort also undoes.*$");
+                    "^Before you answer, .*?agent's view|\\S+ may (take its remaining steps|end its monitoring and keep the version) without evidence|An abort also undoes.*$");
     private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
 
     private final LongSupplier nanoClock;

@@ -134,6 +134,23 @@ class SuspectedBreakdownTest extends UsersStory {
         assertThat(told(id).detail()).contains("frozen until");
     }
 
+    @Test
+    void a_frozen_monitoring_reminds_of_its_waiver() {
+        policy("blueGreen: {keep: 10s}", BRISK, ANY_ERRORS);
+        users.regulars = 100;
+        RolloutId id = rollsOutFor(6);
+        world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(3_600),
+                List.of(), List.of(), "weekend"));
+        users.failing = 1;
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
+        assertThat(told(id).detail()).doesNotContain("may end its monitoring");
+
+        world.resumeWithoutEvidence(id);
+        world.passes(15_000);
+        assertThat(told(id).detail()).contains("ap-south may end its monitoring and keep the version without evidence",
+                "frozen until");
+    }
+
     private StepGates.Wait told(RolloutId id) {
         return world.read(state -> StepGates.told(state, id, AP, StepGates.clock(state, world.time().wall())))
                 .orElseThrow();

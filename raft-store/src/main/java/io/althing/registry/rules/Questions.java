@@ -96,10 +96,12 @@ public final class Questions {
                 .map(place -> place.part().region()).toList();
     }
 
-    /** The regions that may take their remaining steps without a result, by an earlier waiver or by their policy. */
+    /** The regions that may take their remaining steps or end their monitoring without a result, by an earlier waiver or by their policy. */
     public static List<Region> waived(RegistryState state, Rollout rollout) {
         return Rollbacks.parts(state, rollout).stream()
-                .filter(part -> rollout.state().analysed() && part.phase() == RegionRollout.Phase.CANARY
+                .filter(part -> rollout.state().analysed()
+                        && (part.phase() == RegionRollout.Phase.CANARY
+                                || (part.compares() && part.passed() >= part.step()))
                         && part.excused() && letsGo(ModelPolicies.of(state, rollout, part).analysis(), part))
                 .map(RegionRollout::region).toList();
     }
@@ -115,7 +117,10 @@ public final class Questions {
     static StepGates.Wait withWaiver(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait) {
         return waived(state, place.rollout()).contains(place.part().region())
                 ? new StepGates.Wait(wait.rule(), place.part().region()
-                        + " may take its remaining steps without evidence. " + wait.detail())
+                        + (place.part().full()
+                                ? " may end its monitoring and keep the version"
+                                : " may take its remaining steps")
+                        + " without evidence. " + wait.detail())
                 : wait;
     }
 
