@@ -66,10 +66,11 @@ final class UnfreezeCommand implements Callable<Integer> {
         JsonNode left = lift(client, id.get(), body);
         unnamed.ifPresent(found -> cluster.progress("this was " + FreezeCommand.line(found)));
         before.forEach(shown -> RolloutWarnings.ofWaiver(cluster, shown));
-        if (!names.isEmpty()) {
-            rollouts.ifPresentOrElse(all -> all.forEach(rollout -> tellOf(client, rollout)), () -> cluster
-                    .progress(
-                            "these models' rollouts could not be read; to see which go on: althing rollout list --active"));
+        if (rollouts.isEmpty()) {
+            cluster.progress((names.isEmpty() ? "the" : "these models'")
+                    + " rollouts could not be read; to see which go on: althing rollout list --active");
+        } else if (!names.isEmpty()) {
+            rollouts.get().forEach(rollout -> tellOf(client, rollout));
         }
         String lifted = "freeze " + id.get() + " is lifted"
                 + (names.isEmpty() ? "" : " for " + String.join(", ", names))
@@ -77,7 +78,6 @@ final class UnfreezeCommand implements Callable<Integer> {
         return cluster.print(left, (json, out) -> {
             out.println(lifted + (json.path("items").isEmpty() ? "; no freeze remains" : ". These remain:"));
             FreezeCommand.print(json, out);
-
         });
     }
 
@@ -111,7 +111,6 @@ final class UnfreezeCommand implements Callable<Integer> {
                     Listing.all(client, "/v1/rollouts?consistency=linearizable&active=true").path("items").valueStream()
                             .filter(rollout -> List.of("awaiting-approval", "running", "paused", "monitoring")
                                     .contains(Views.text(rollout, "state"))
-
                                     && own.include(new ModelName(Views.text(rollout, "model")))
                                     && freeze.stream().anyMatch(one -> holds(client, one, rollout)))
                             .toList());

@@ -211,6 +211,16 @@ class FreezeCommandTest {
     }
 
     @Test
+    void whoever_lifts_a_whole_freeze_is_told_if_the_rollouts_cannot_be_read() {
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
+                .answer("GET /v1/rollouts?consistency=linearizable&active=true", 403, "{}")
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list());
+
+        assertThat(run("unfreeze")).isZero();
+        assertThat(told.toString()).contains("the rollouts could not be read");
+    }
+
+    @Test
     void a_refused_name_among_several_says_that_the_others_stay_frozen() {
         region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
                 .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200, list())
