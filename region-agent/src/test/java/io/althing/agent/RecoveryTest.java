@@ -242,6 +242,19 @@ class RecoveryTest {
     }
 
     @Test
+    void the_figures_show_why_a_tiny_rate_has_not_recovered_and_invent_no_baseline() {
+        RegionPolicy policy = JudgedUsers
+                .subject("{abTest: {}}", "{name: error_rate, kind: rate, bad: increase}", "30s")
+                .policy();
+        var seen = new ArmWindow(300_000, 14, List.of(), LabelCounts.NONE);
+
+        var known = new Recovery(0, List.of(counts("error_rate", 1_000_000, 0)), seen).result(policy).orElseThrow();
+        assertThat(known.recovered()).isFalse();
+        assertThat(known.basis()).startsWith("error_rate: 0.0047 % bad of 300000, 0.0000 % before, at most 0.00");
+        assertThat(new Recovery(0, List.of(), seen).result(policy).orElseThrow().basis()).doesNotContain("before");
+    }
+
+    @Test
     void without_any_request_nobody_knows_whether_users_recovered() {
         assertThat(new Recovery(0, BASELINE, ArmWindow.EMPTY).result(POLICY)).isEmpty();
     }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /**
@@ -126,14 +127,15 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS).findFirst()
                 .map(rule -> Math.max(tolerance(rule), rule.slo().orElse(BigDecimal.ZERO).doubleValue()))
                 .orElse(DEFAULT_TOLERANCE);
-        return figure("error_rate", seen.errors(), seen.requests(), 0, ToleratedRate.fixed(allowed));
+        return figure("error_rate", seen.errors(), seen.requests(), OptionalDouble.empty(),
+                ToleratedRate.fixed(allowed));
     }
 
     private Optional<Figure> rate(MetricRule rule) {
         long trials = Feed.trials(rule, seen);
         return before(rule).filter(before -> trials > 0)
                 .flatMap(before -> figure(rule.name(), Feed.harmful(rule, seen), trials,
-                        before.bad() / (double) before.n(),
+                        OptionalDouble.of(before.bad() / (double) before.n()),
                         tolerated(rule, before)));
     }
 
@@ -159,13 +161,18 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     }
 
     /** Empty if the rate is beyond its tolerance, but the trials are so few that chance would explain any rate. */
-    private static Optional<Figure> figure(String name, long bad, long trials, double before, ToleratedRate tolerated) {
+    private static Optional<Figure> figure(String name, long bad, long trials, OptionalDouble before,
+            ToleratedRate tolerated) {
         long most = tolerated.mostBad(trials);
-        String words = String.format(Locale.ROOT, "%s: %.2f %% bad of %d, %.2f %% before", name, 100.0 * bad / trials,
-                trials, 100 * before);
+        // with enough decimals to show one trial
+        String percent = "%." + Math.max(2, Long.toString(trials - 1).length() - 2) + "f %%";
+        String words = name + ": " + String.format(Locale.ROOT, percent, 100.0 * bad / trials) + " bad of " + trials
+                + (before.isEmpty()
+                        ? ""
+                        : String.format(Locale.ROOT, ", " + percent + " before", 100 * before.getAsDouble()));
         return most < trials
                 ? Optional.of(new Figure(bad <= most,
-                        words + String.format(Locale.ROOT, ", at most %.2f %% is well", 100.0 * most / trials)))
+                        words + String.format(Locale.ROOT, ", at most " + percent + " is well", 100.0 * most / trials)))
                 : Optional.of(new Figure(true, words)).filter(any -> bad <= tolerated.rate() * trials);
     }
 
