@@ -90,8 +90,8 @@ def _converted(value: Any) -> Any:
 def texts(values: Mapping[str, Any]) -> dict[str, str]:
     """Metrics and parameters, which the registry keeps as texts."""
     # a Series' own items() turns float32 into Python's floats
-    found = {str(name.value if isinstance(name, Enum) else name): _text(value) for name, value in _by_name(values).items()}
-    if any(not name.strip() for name in found):
+    found = {str(name.value if isinstance(name, Enum) else name).strip(): _text(value) for name, value in _by_name(values).items()}
+    if "" in found:
         raise InvalidInput("a metric or parameter has no name; give each one a name")
     return found
 

@@ -746,6 +746,9 @@ class ClientTest(unittest.TestCase):
     def test_a_metric_needs_a_name(self):
         self.assertRaisesRegex(althing.InvalidInput, "no name", _values.metrics, {"": 1})
 
+    def test_the_blanks_of_a_csv_header_are_no_part_of_a_name(self):
+        self.assertEqual(_values.metrics({"acc": 0.9, " f1": 0.8}), {"acc": "0.9", "f1": "0.8"})
+
     def test_an_array_of_one_number_is_a_metric_and_a_longer_one_gets_a_warning(self):
         with self.assertWarnsRegex(UserWarning, r"metrics \['folds'\]"):
             found = _values.metrics({"auc": array.array("d", [0.97]), "folds": [1, 2]})

@@ -47,9 +47,9 @@ final class LineageOptions {
         JsonNode known = told.path("parameters");
         if (known.isObject() || known.isMissingNode()) {
             ObjectNode all = told.putObject("parameters");
-            known.properties().forEach(each -> all.put(each.getKey(),
+            known.properties().forEach(each -> all.put(each.getKey().strip(),
                     each.getValue().isValueNode() ? each.getValue().asText() : each.getValue().toString()));
-            parameters.forEach(all::put);
+            parameters.forEach((name, value) -> all.put(name.strip(), value));
         }
         TEXTS.stream().filter(field -> told.path(field).isTextual() || told.path(field).isNumber())
                 .forEach(field -> told.put(field, text(told.path(field))));

@@ -131,7 +131,7 @@ final class VersionCommands {
 
         private Stream<String> repeated(String option) {
             List<String> names = command.findOption(option).originalStringValues().stream().distinct()
-                    .map(pair -> pair.split("=", 2)[0]).toList();
+                    .map(pair -> pair.split("=", 2)[0].strip()).toList();
             return names.stream().distinct().filter(name -> names.indexOf(name) != names.lastIndexOf(name))
                     .map(name -> "warning: " + option + " gives " + name + " several values; only the last is kept");
         }
@@ -205,7 +205,8 @@ final class VersionCommands {
         RegisteredModel.requireRoom(artifacts);
         body.set("ioSchema", schemas.registered());
         body.set("lineage", about.lineage.json());
-        body.set("metrics", JsonNodes.tree(about.metrics));
+        ObjectNode metrics = body.putObject("metrics");
+        about.metrics.forEach((name, value) -> metrics.put(name.strip(), value));
         ApiClient client = cluster.client("operator").connectedFirst();
         boolean large = files.values().stream().anyMatch(ArtifactFile::isLarge);
         if (large) {

@@ -60,7 +60,7 @@ class RegisterTest {
                 assertThat(told.toString()).contains(option + " has a value without a name");
             }
             assertThat(register(region, model, "--metric=auc=0.9,f1=0.8", "--metric=loss=1", "--metric=loss=",
-                    "--metric=recall=1e-3",
+                    "--metric=recall =1e-3",
                     "--parameter=lr=0.1,depth=3", "--parameter=tree=Tree(a=1, b=2)")).as(told.toString()).isZero();
 
             assertThat(told.toString())
@@ -69,6 +69,7 @@ class RegisterTest {
                     .doesNotContain("metric recall", "parameter tree");
             JsonNode body = new ObjectMapper().readTree(List.copyOf(region.asked).getLast().body());
             assertThat(body.at("/artifacts/1/name").asText()).isEqualTo("model.onnx.data");
+            assertThat(body.at("/metrics/recall").asText()).isEqualTo("1e-3");
             assertThat(told.toString()).contains("without --examples nothing checks");
             assertThat(body.path("ioSchema")).hasToString("{\"inputs\":[{\"name\":\"x\",\"datatype\":\"FP32\","
                     + "\"shape\":[-1,4]}],\"outputs\":[{\"name\":\"scores\",\"datatype\":\"FP32\",\"shape\":[-1,3]}]}");
@@ -84,7 +85,7 @@ class RegisterTest {
             region.answer("PUT /v1/artifacts/" + ArtifactFile.of(model).digest(), 201, "{}");
             region.answer("POST /v1/models/m/versions", 201, "{\"model\":\"m\",\"version\":\"v1\"}");
 
-            assertThat(register(region, model, "--lineage", lineage.toString(), "--parameter", "learning_rate=0.3"))
+            assertThat(register(region, model, "--lineage", lineage.toString(), "--parameter", "learning_rate =0.3"))
                     .as(told.toString()).isZero();
 
             assertThat(new ObjectMapper().readTree(List.copyOf(region.asked).getLast().body()).path("lineage"))
