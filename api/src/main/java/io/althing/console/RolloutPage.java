@@ -17,6 +17,7 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import io.althing.registry.rules.Approvals;
+import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Questions;
 import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
@@ -236,7 +237,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
                 preview.abort(rollout), preview.reject(rollout),
                 approvable ? quarantine(state, rollout) + preview.refusedApproval(rollout) : "",
-                withoutCanary(state, rollout) + preview.nextRollout(rollout.model(),
+                unserved(state, rollout) + atOnce(state, rollout) + preview.nextRollout(rollout.model(),
                         state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
                                 .filter(RegionRollout::open).map(RegionRollout::region).toList()),
                 waived(state, rollout) + preview.resumption(rollout.id()), List.of(),
@@ -244,7 +245,14 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                 Difference.of(state, rollout), Difference.replaced(state, rollout), List.of(), List.of());
     }
 
-    private static String withoutCanary(RegistryState state, Rollout rollout) {
+    private static String atOnce(RegistryState state, Rollout rollout) {
+        return RegionChoice.withoutCanary(state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                .filter(part -> part.open() && !part.unjudged(rollout.version())
+                        && RegionChoice.atOnce(ModelPolicies.of(state, rollout, part)))
+                .map(RegionRollout::region));
+    }
+
+    private static String unserved(RegistryState state, Rollout rollout) {
         String regions = state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream().filter(RegionRollout::open)
                 .map(RegionRollout::region)
                 .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))

@@ -216,8 +216,12 @@ async function renewPreview({post, body}, request) {
 }
 
 // whoever follows a refusal's advice in another tab comes back to a dialog that has no button to check again
-document.addEventListener('visibilitychange', () => {
-  if (!document.hidden && dialog.open && dialog.querySelector('#ask-ok').hidden) renewPreview(pressed.dataset, sent);
+document.addEventListener('visibilitychange', async () => {
+  if (document.hidden || !dialog.open || !dialog.querySelector('#ask-ok').hidden) return;
+  const [what, fault] = ['#ask-what', '#ask-fault'].map(part => dialog.querySelector(part));
+  const [shown, refusal] = [what.textContent, fault.textContent];
+  await renewPreview(pressed.dataset, sent);
+  if (what.textContent !== shown && fault.textContent === refusal && !sent.unsettled) fault.textContent = '';
 });
 
 function ask(button, reason = '') {

@@ -49,6 +49,19 @@ class UnjudgedStepTest {
         town.confirmAll();
 
         assertThat(dialog(town.requests(Town.V2), "Approve"))
-                .contains("not served in eu-west, so all its users there get v2");
+                .contains("not served in eu-west, so all its users there get v2")
+                .doesNotContain("the policy has no canary");
+    }
+
+    @Test
+    void requester_and_approver_are_told_of_a_policy_without_a_canary() {
+        Town hasty = Town.serving(policy -> policy.region().equals(Town.EU)
+                ? policy.withSteps(List.of(new RegionPolicy.Step.SetWeight(10_000)))
+                : policy, global -> global);
+        String warning = "In eu-west, the policy has no canary";
+        assertThat(RegionChoice.of(hasty.state(), Town.DIGITS, FRAME).ends()).contains(warning);
+
+        RolloutId id = hasty.requests(Town.V2);
+        assertThat(RolloutPage.of(hasty.state(), id, FRAME).orElseThrow().onStart()).contains(warning);
     }
 }
