@@ -43,5 +43,9 @@ class UnconfirmedRollbackTest {
         assertThat(StepGates.told(running.state(), id, Town.AP, StepGates.clock(running.state(), Town.NOON))
                 .orElseThrow().detail())
                 .contains("has not confirmed", "end by up to", "althing region absent ap-south");
+
+        running.absent(Town.AP);
+        assertThat(StepGates.told(running.state(), id, Town.AP, StepGates.clock(running.state(), Town.NOON))
+                .orElseThrow().detail()).doesNotContain("end by up to");
     }
 }

@@ -93,12 +93,13 @@ public final class Silence {
     /** A region that a person has taken out still holds the end of a running rollout up. For people only. */
     static Optional<StepGates.Wait> ofLeaving(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait) {
         return wait.rule().equals("unconfirmed") && place.part().phase() == RegionRollout.Phase.ROLLED_BACK
-                ? StepGates.wait(wait.rule(),
-                        wait.detail() + "; if its agent stays away, that delays the rollout's end by up to "
-                                + PolicyRanges.duration(limit(state))
-                                + ", unless two operators run: althing region absent "
-                                + place.part().region() + " --reason TEXT")
-                : Optional.empty();
+                && Regions.present(state, place.part().region())
+                        ? StepGates.wait(wait.rule(),
+                                wait.detail() + "; if its agent stays away, that delays the rollout's end by up to "
+                                        + PolicyRanges.duration(limit(state))
+                                        + ", unless two operators run: althing region absent "
+                                        + place.part().region() + " --reason TEXT")
+                        : Optional.empty();
     }
 
     /**
