@@ -116,7 +116,7 @@ class RecoveryTest {
     @Test
     void a_metric_whose_labels_are_not_due_yet_is_named_as_not_judged() {
         assertThat(finding(BASELINE, new ArmWindow(1_000, 0, List.of(), LabelCounts.NONE)).basis())
-                .endsWith("too few values within the window to judge accuracy");
+                .endsWith("too few values to judge accuracy");
     }
 
     @ParameterizedTest
@@ -130,7 +130,7 @@ class RecoveryTest {
 
         assertThat(recovery.result(policy)).hasValueSatisfying(result -> {
             assertThat(result.recovered()).isEqualTo(recovered);
-            assertThat(result.basis()).endsWith("too few values within the window to judge accuracy");
+            assertThat(result.basis()).endsWith("too few values to judge accuracy");
         });
     }
 
@@ -220,6 +220,14 @@ class RecoveryTest {
     @CsvSource({"1", "2", "10", "50"})
     void a_small_baseline_does_not_excuse_errors_for_a_fifth_of_the_users(long before) {
         assertThat(finding(List.of(counts("error_rate", before, 0)), window(2_000, 400, 0)).recovered()).isFalse();
+    }
+
+    @Test
+    void one_failure_among_two_users_is_no_baseline() {
+        var result = finding(List.of(counts("error_rate", 2, 1)), window(10_000, 5_500, 0));
+
+        assertThat(result.recovered()).isFalse();
+        assertThat(result.basis()).doesNotContain("to judge error_rate");
     }
 
     @ParameterizedTest

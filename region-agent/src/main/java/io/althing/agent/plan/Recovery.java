@@ -88,7 +88,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
             return Optional.empty();
         }
         var words = new ArrayList<String>();
-        var unjudged = new ArrayList<String>();
+        var unjudged = new ArrayList<MetricRule>();
         boolean well = true;
         Map<String, ArmCounts> now = now(policy);
         for (MetricRule rule : Gating.metrics(policy)) {
@@ -98,7 +98,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
             well &= figure.filter(f -> !f.well()).isEmpty();
             figure.map(Figure::words).ifPresent(words::add);
             if (figure.isEmpty() && counted(rule).isPresent()) {
-                unjudged.add(rule.name());
+                unjudged.add(rule);
             }
         }
         if (words.isEmpty()
@@ -106,10 +106,12 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
             Optional<Figure> errors = errors(policy);
             well = errors.filter(Figure::well).isPresent();
             errors.map(Figure::words).ifPresent(words::add);
+            unjudged.removeIf(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS);
         }
         String rest = unjudged.isEmpty()
                 ? ""
-                : "; too few values within the window to judge " + String.join(", ", unjudged);
+                : "; too few values to judge "
+                        + unjudged.stream().map(MetricRule::name).collect(Collectors.joining(", "));
         return words.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new RecoveryResult(well, String.join("; ", words) + rest));
@@ -140,10 +142,14 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     }
 
     private static ToleratedRate tolerated(MetricRule rule, ArmCounts baseline) {
-        ToleratedRate tolerated = ToleratedRate.after(baseline, bad -> bad + tolerance(rule, bad));
+        ToleratedRate tolerated = uncapped(rule, baseline);
         return MetricNames.source(rule) == MetricNames.Source.REQUESTS
                 ? new ToleratedRate(tolerated.rate(), Math.min(tolerated.highest(), tolerated.rate() + UNSEEN_ERRORS))
                 : tolerated;
+    }
+
+    private static ToleratedRate uncapped(MetricRule rule, ArmCounts baseline) {
+        return ToleratedRate.after(baseline, bad -> bad + tolerance(rule, bad));
     }
 
     private static double tolerance(MetricRule rule, double bad) {
@@ -233,7 +239,7 @@ public record Recovery(long since, List<MetricCounts> baseline, boolean unused, 
     /** The baseline, unless no number of users in the watch could show a loss against it. */
     private Optional<ArmCounts> before(MetricRule rule) {
         return counted(rule)
-                .filter(counts -> rule.kind() != MetricRule.Kind.RATE || tolerated(rule, counts).highest() < 1);
+                .filter(counts -> rule.kind() != MetricRule.Kind.RATE || uncapped(rule, counts).highest() < 1);
     }
 
     private Optional<ArmCounts> counted(MetricRule rule) {
