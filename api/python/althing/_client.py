@@ -237,19 +237,20 @@ class Client:
         """
         start = answered = time.monotonic()
         told: list[str] = []
+        unconfirmed: dict[str, float] = {}
         confirm_by = math.inf
         while True:
             outage = None
             try:
                 rollout = self.rollout(rollout)
-                told = _tell(progress, str(rollout).split("\n"), told)
+                told = _watch.tell(progress, _watch.lines(rollout, unconfirmed, time.monotonic()), told)
                 behind: list[str] = []
                 if _watch.has_succeeded(self._api, rollout, until_monitored, behind.append):
                     return rollout
                 answered = time.monotonic()
                 if behind and confirm_by == math.inf:
                     confirm_by = answered + _CONFIRMATION_SECONDS
-                    _tell(progress, [f"waiting up to {_CONFIRMATION_SECONDS} s for the confirmation of {behind[0]}"], [])
+                    _watch.tell(progress, [f"waiting up to {_CONFIRMATION_SECONDS} s for the confirmation of {behind[0]}"], [])
                 if behind and answered >= confirm_by:
                     raise RolloutFailed(f"the rollout succeeded, but its version is not confirmed by {behind[0]}; see `althing region list`", rollout)
             except Unavailable as error:
@@ -257,7 +258,7 @@ class Client:
                 if self._api.node is None or time.monotonic() - max(answered, self._api.no_quorum_at) >= _OUTAGE_SECONDS:
                     raise
                 confirm_by = math.inf
-                told = _tell(progress, ["no region answers with a quorum now; still watching"], told)
+                told = _watch.tell(progress, ["no region answers with a quorum now; still watching"], told)
             if timeout is not None and time.monotonic() - start >= timeout:
                 raise _watch.timed_out(rollout, timeout, outage) from outage
             _pause(start)
@@ -388,12 +389,3 @@ def _lineage(model: str, lineage: Mapping[str, Any]) -> Json:
         for name, items in lists.items()
     }
     return {**_values.texts(fields), **lists, "parameters": _values.texts(parameters)}
-
-
-def _tell(progress: Callable[[str], object] | None, lines: list[str], told: list[str]) -> list[str]:
-    """Returns what to pass as `told` the next time. A wait that only counts down is no news."""
-    gists = [re.sub(r"\(.*", lambda why: re.sub(r"(\d{4}-\S+Z|\d+ approval|[a-z][a-z-]*\d\w*)|\d+", r"\1", why.group()), line) for line in lines]
-    for line, gist in zip(lines, gists):
-        if progress and gist not in told:
-            progress(line)
-    return gists

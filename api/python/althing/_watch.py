@@ -1,5 +1,6 @@
-"""Decides whether a rollout has ended, and how, as `althing rollout watch` does, but waits for no recovery of users."""
+"""Tells how a rollout goes and decides how it has ended, as `althing rollout watch` does, but waits for no recovery of users."""
 
+import re
 from collections.abc import Callable
 
 from ._api import Api
@@ -9,6 +10,26 @@ from ._records import Json, Rollout
 _FAILED = ("succeeded-partly", "aborted", "rolled-back", "recovered", "escalated")
 _DOUBTS = ("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
 _ALL_USERS = 10_000
+_LASTING_SECONDS = 15
+_LEAVING = re.compile(r"; if its agent stays away, (go on without|end the rollout) .*(?=\)$)")
+
+
+def lines(rollout: Rollout, first_seen: dict[str, float], now: float) -> list[str]:
+    """Each step waits a moment for its confirmation, so only a wait that lasts advises taking the region out. Updates `first_seen`."""
+    whole = [(line.partition(" (")[0], line) for line in str(rollout).split("\n")]
+    since = {step: first_seen.get(step, now) for step, line in whole if _LEAVING.search(line)}
+    first_seen.clear()
+    first_seen.update(since)
+    return [line if now - since.get(step, now) >= _LASTING_SECONDS else _LEAVING.sub("", line) for step, line in whole]
+
+
+def tell(progress: Callable[[str], object] | None, lines: list[str], told: list[str]) -> list[str]:
+    """Returns what to pass as `told` the next time. A wait that only counts down is no news."""
+    gists = [re.sub(r"\(.*", lambda why: re.sub(r"(\d{4}-\S+Z|\d+ approval|[a-z][a-z-]*\d\w*)|\d+", r"\1", why.group()), line) for line in lines]
+    for line, gist in zip(lines, gists):
+        if progress and gist not in told:
+            progress(line)
+    return gists
 
 
 def timed_out(rollout: Rollout | str, seconds: float, outage: Exception | None) -> Exception:

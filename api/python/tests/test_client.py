@@ -23,7 +23,7 @@ from pathlib import Path
 from types import SimpleNamespace
 
 import althing
-from althing import _client, _errors, _examples, _files, _labels, _records, _values
+from althing import _client, _errors, _examples, _files, _labels, _records, _values, _watch
 
 HOME = Path(os.environ["ALTHING_TARGET"]).parent
 ENDPOINTS = json.loads((HOME / "endpoints.json").read_text())
@@ -393,6 +393,15 @@ class ClientTest(unittest.TestCase):
         part = {"region": "us", "phase": "rolled-back", "why": "harm", "weightBasisPoints": 0}
         whole = {"waits": {"us": {"rule": "unconfirmed", "detail": "us may still serve it"}}}
         self.assertEqual("us may still serve it; harm", _records._part(part, whole).why)
+
+    def test_only_a_lasting_wait_for_a_confirmation_advises_leaving_the_region(self):
+        head = {"id": "R", "model": "pay", "version": "v2", "state": "running", "why": ""}
+        part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
+        detail = "us has not confirmed yet; if its agent stays away, go on without us: althing rollback pay v2"
+        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
+        seen = {}
+        told = [_watch.lines(rollout, seen, second)[-1] for second in (0, 14, 15)]
+        self.assertEqual(["  us: canary at 5 % (us has not confirmed yet)"] * 2 + [f"  us: canary at 5 % ({detail})"], told)
 
     def test_a_large_file_is_sent_to_a_node_once(self):
         file = _files.File("weights", "other", os.urandom(1 << 20))
