@@ -353,12 +353,12 @@ async function unseenServing(button, body) {
   const news = stopped ? `By now ${model} is not served in ${stopped.join(', ')}, so all users there get ${version} at once, without a canary.`
     : `This node does not say whether ${model} was stopped meanwhile; all users would then get ${version} at once.`;
   // a node that has answered that read is not behind
-  const now = stopped && await buttonNow('[data-stables]', PATIENCE);
+  const page = stopped && await pageNow(PATIENCE);
   const known = button.dataset.stables?.split(' ') ?? [];
-  const arrived = now?.stables.split(' ').filter(pair => !known.includes(pair)).map(pair => pair.split('='))
+  const arrived = page?.querySelector('[data-stables]')?.dataset.stables.split(' ').filter(pair => !known.includes(pair)).map(pair => pair.split('='))
     .filter(([region, stable]) => regions.includes(region) && stable !== version)
     .map(([region, stable]) => `By now ${region} serves ${stable}, and ${version} would replace it.`)
-    ?? (stopped ? [`This node does not say which version ${version} would replace by now.`] : []);
+    ?? (stopped && !page ? [`This node does not say which version ${version} would replace by now.`] : []);
   return [...stopped?.length === 0 ? [] : [news], ...arrived].filter(sentence => !shown.includes(sentence)).join(' ');
 }
 
