@@ -34,25 +34,27 @@ public final class MetricWords {
                 .sorted(Comparator.comparing(MetricWords::decides).thenComparing(AgentStatus.Metric::failed)
                         .thenComparing(Signals::worse)
                         .thenComparing(Signals::large).reversed())
-                .flatMap(metric -> figure(metric).stream());
+                .flatMap(metric -> figure(metric, Signals.unsettled(metric)).stream());
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
     }
 
-    /** The difference of each metric that has one at this check, by the metric's name, and without that name. */
+    /** The difference of each metric that has one at this check of a recording, by the metric's name, and without that name. */
     public static Map<String, String> differences(RegionPolicy policy, Check check) {
         var words = new HashMap<String, String>();
-        EvidenceReport.metrics(policy, check, List.of()).forEach(metric -> figure(metric).ifPresent(
-                figure -> words.put(metric.rule().name(), figure.substring(metric.rule().name().length() + 1))));
+        EvidenceReport.metrics(policy, check, List.of())
+                .forEach(metric -> figure(metric, Signals.unsettledInAnyUnit(metric)).ifPresent(
+                        figure -> words.put(metric.rule().name(),
+                                figure.substring(metric.rule().name().length() + 1))));
         return words;
     }
 
-    private static Optional<String> figure(AgentStatus.Metric metric) {
+    private static Optional<String> figure(AgentStatus.Metric metric, boolean unsettled) {
         return metric.effect().map(effect -> (Signals.aheadOfInterval(metric)
                 ? estimate(metric.rule(), effect)
                 : difference(metric.rule(), effect))
-                + (Signals.unsettled(metric) ? ", too few users to tell" : "")
+                + (unsettled ? ", too few users to tell" : "")
                 + (Signals.diluted(metric) ? " on average over the whole rollout" : "")
                 + (decides(metric) ? "" : ", shown only"));
     }

@@ -69,6 +69,23 @@ class CanaryReplayTest {
         assertThat(out.toString().lines()).last().asString().contains("+33.33 points", "too few users to tell");
     }
 
+    @Test
+    void latencies_in_seconds_get_that_mark_too() throws Exception {
+        Path policy = Files.writeString(directory.resolve("standard.yaml"),
+                "{apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {profile: standard}}");
+        var rows = new StringBuilder(Recording.HEADER + "\n");
+        for (int i = 1; i <= 8; i++) {
+            rows.append("1,,stable,latency_p95,0.0" + i + "\n1,,canary,latency_p95," + 0.03 * i + "\n");
+        }
+        Path recording = Files.writeString(directory.resolve("traffic.csv"), rows);
+        StringWriter out = new StringWriter();
+
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(recording.toString(), "--policy",
+                policy.toString());
+
+        assertThat(out.toString()).containsPattern("(?m)^latency_p95 .*too few users to tell");
+    }
+
     private static double number(StringWriter out, String pattern) {
         return Double.parseDouble(
                 Pattern.compile(pattern).matcher(out.toString()).results().findFirst().orElseThrow().group(1));
