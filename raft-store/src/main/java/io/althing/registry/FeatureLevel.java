@@ -209,7 +209,10 @@ public final class FeatureLevel {
      * {@code --reason}. */
     public static final int HARM_UNWAIVED = 42;
 
-    private static final int OF_BUILD = Math.max(HARM_UNWAIVED, CommandRules.newest(Command.class));
+    /** From this level on, a rollback without a version asks for one if the newest is only the way back of its regions. */
+    public static final int NEWEST_AS_WAY_BACK = 43;
+
+    private static final int OF_BUILD = Math.max(NEWEST_AS_WAY_BACK, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -86,6 +86,21 @@ class RegionalRollbackStoryTest {
     }
 
     @Test
+    void a_region_that_is_ahead_of_the_latest_rollout_is_not_said_to_have_rolled_its_version_back() {
+        town = Town.serving();
+        town.promote(town.rollout(V2, EU), EU);
+        town.promote(town.rollout(V3, EU), EU);
+        town.promote(town.rollout(V2, AP), AP);
+        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty(), EU)).detail())
+                .contains("in eu-west get v3", "v2, to which a rollback in eu-west may return",
+                        "VERSION --regions eu-west");
+
+        town.does(OPERATOR, town.rollback(Optional.of(V2), EU));
+        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty(), EU)).detail())
+                .contains("v2 is already rolled back in eu-west");
+    }
+
+    @Test
     void a_rollback_in_a_region_that_waits_for_the_newest_version_asks_which_is_meant() {
         town.live(V2);
         town.advance(town.rollout(V3), AP);

@@ -75,7 +75,8 @@ final class EmergencyRollback {
                 .or(() -> reach.regions().isEmpty() && sent.isEmpty()
                         && !Unserved.named(context.state(), command, version)
                         && SegmentRollbacks.regions(context.state(), command, version).isEmpty()
-                                ? Optional.of(nowhere(context, command, version, reach.stuck()))
+                                ? UnnamedVersion.onlyWayBack(context, command, version)
+                                        .or(() -> Optional.of(nowhere(context, command, version, reach.stuck())))
                                 : Optional.empty())
                 .or(() -> UnnamedVersion.afterAnother(context, command, version))
                 .orElseGet(() -> takenBack(context, command, version, reach));

@@ -172,6 +172,25 @@ final class UnnamedVersion {
                                 + naming(context.state(), command, failed.value())));
     }
 
+    /** The regions asked for were ahead of the latest rollout: they have not rolled its version back, but would return to it. */
+    static Optional<Outcome> onlyWayBack(DecisionContext context, Command.RollbackModel command, VersionId newest) {
+        RegistryState state = context.state();
+        List<VersionId> theirs = answering(context, command);
+        if (!context.follows(FeatureLevel.NEWEST_AS_WAY_BACK) || command.version().isPresent()
+                || command.regions().isEmpty() || theirs.isEmpty() || theirs.contains(newest)
+                || !WayBack.sound(state, command.model(), newest)
+                || Unserved.regions(state, command, newest).findAny().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(DecisionContext.notNow("which-version", "users of " + command.model() + " in "
+                + RolloutEnd.names(command.regions()) + " get "
+                + theirs.stream().map(VersionId::value).collect(Collectors.joining(", "))
+                + "; the latest rollout was of "
+                + newest + ", to which a rollback in "
+                + RolloutEnd.names(Unserved.regions(state, command, newest).toList())
+                + " may return. Name the one that does harm: " + naming(state, command, "VERSION")));
+    }
+
     /** Users of the regions asked for get other versions only: either one of these does harm, or the newest is to stay away. */
     static Optional<Outcome> onlyElsewhere(DecisionContext context, Command.RollbackModel command, VersionId newest) {
         ModelName model = command.model();
