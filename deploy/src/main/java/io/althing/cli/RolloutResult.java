@@ -100,6 +100,13 @@ final class RolloutResult {
                 : List.of();
     }
 
+    /** Whether the result depends on that region's confirmation: it has not left the rollout, and no vote holds it. */
+    static boolean dependsOn(JsonNode whole, String region) {
+        return !Views.text(whole.path("waits").path(region), "rule").equals("open-rollback-vote")
+                && whole.path("parts").valueStream().noneMatch(part -> Views.text(part, "region").equals(region)
+                        && Views.text(part, "phase").equals("rolled-back"));
+    }
+
     /** A rollout that was rolled back has ended once no region watches any more whether its users recover. */
     static Optional<Integer> ended(JsonNode whole) {
         String state = whole.path("rollout").path("state").asText();

@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
+import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.EventStream;
@@ -29,6 +30,7 @@ final class RolloutWatch {
     /** In the same units: five minutes. The cluster gives up no region for a rollout that has ended. */
     private static final int CONFIRMATION = 30;
     private static final int TRIES_BETWEEN_READS = 10;
+    private static final int REPEATS_OF_READ = 3;
     private static final String GAP = "no stream gave the last events, so they are missing";
 
     private final ClusterOptions cluster;
@@ -97,8 +99,8 @@ final class RolloutWatch {
             pauseIfStreamsBringNothing();
             ApiClient client = all.get().first(answering).connectedFirst();
             try (EventStream events = streams.open(client, lastSeen, () -> read(client).region())) {
-                ApiResponse now = read(client);
-                RolloutShares served = RolloutResult.served(client, now.json());
+                ApiResponse now = withinLimit(() -> read(client));
+                RolloutShares served = withinLimit(() -> RolloutResult.served(client, now.json()));
                 List<String> behind = RolloutResult.behind(served, now.json());
                 String state = Views.text(now.json().path("rollout"), "state");
                 boolean monitoring = state.equals("monitoring");
@@ -136,9 +138,7 @@ final class RolloutWatch {
                             : RolloutResult.failure(cluster, now.json().path("rollout"));
                 }
                 requireReader();
-                unconfirmed.stream()
-                        .filter(region -> !Views.text(now.json().path("waits").path(region), "rule")
-                                .equals("open-rollback-vote"))
+                unconfirmed.stream().filter(region -> RolloutResult.dependsOn(now.json(), region))
                         .forEach(region -> requirePresent(client, region));
                 outage.over();
                 rateLimit.over();
@@ -205,6 +205,24 @@ final class RolloutWatch {
         }
         emptyStreams = 0;
         confirmBy = OptionalLong.empty();
+        backOff(error);
+    }
+
+    /** Repeats a read that a rate limit refuses. If all requests began anew, a tight limit would refuse the same one each time. */
+    private <T> T withinLimit(Supplier<T> read) {
+        for (int repeats = 0;; repeats++) {
+            try {
+                return read.get();
+            } catch (ApiProblemException e) {
+                if (e.pause().isEmpty() || repeats == REPEATS_OF_READ || (shown && !outage.outlasts(e))) {
+                    throw e;
+                }
+                backOff(e);
+            }
+        }
+    }
+
+    private void backOff(UserError error) {
         rateLimit.met(error);
         pause(rateLimit.due().isZero() ? betweenReads.dividedBy(TRIES_BETWEEN_READS) : rateLimit.due());
     }
@@ -231,7 +249,7 @@ final class RolloutWatch {
 
     /** An absent region may never confirm. */
     private void requirePresent(ApiClient client, String region) {
-        if (client.need(ApiRequest.get("/v1/regions/" + region)).json().path("absent").asBoolean()) {
+        if (withinLimit(() -> client.need(ApiRequest.get("/v1/regions/" + region))).json().path("absent").asBoolean()) {
             throw new UserError(ExitCode.REFUSED, region
                     + " is absent and has not confirmed its latest target; `althing region list` shows what it may serve");
         }

@@ -9,6 +9,7 @@ import io.althing.client.ArtifactFile;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
 import io.althing.client.TextTable;
+import io.althing.client.RateLimit;
 import io.althing.client.UserError;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
@@ -86,7 +87,7 @@ final class StoredFiles {
             answer = holder.send(call);
         }
         if (!answer.ok()) {
-            holder.need(call);
+            new RateLimit().outlast(() -> holder.need(call));
         }
     }
 

@@ -18,6 +18,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.FileErrors;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
+import io.althing.client.RateLimit;
 import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.ReferenceBlob;
@@ -116,7 +117,7 @@ final class VersionCommands {
 
         private Stream<String> warnings() {
             return Stream.of(repeated("--metric"), repeated("--parameter"), metrics.entrySet().stream()
-                    .filter(metric -> Condition.number(metric.getValue()).isEmpty())
+                    .filter(metric -> Condition.number(metric.getValue().strip()).isEmpty())
                     .map(metric -> "warning: the metric " + metric.getKey() + " is '" + metric.getValue()
                             + "', which searches cannot compare; give one finite number with each --metric"),
                     lineage.warnings()).flatMap(each -> each);
@@ -206,7 +207,7 @@ final class VersionCommands {
         body.set("ioSchema", schemas.registered());
         body.set("lineage", about.lineage.json());
         ObjectNode metrics = body.putObject("metrics");
-        about.metrics.forEach((name, value) -> metrics.put(name.strip(), value));
+        about.metrics.forEach((name, value) -> metrics.put(name.strip(), value.strip()));
         ApiClient client = cluster.client("operator").connectedFirst();
         boolean large = files.values().stream().anyMatch(ArtifactFile::isLarge);
         if (large) {
@@ -224,7 +225,7 @@ final class VersionCommands {
         }
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/versions", body)
                 .withKey(UUID.randomUUID().toString());
-        ApiResponse registered = client.need(call);
+        ApiResponse registered = new RateLimit().outlast(() -> client.need(call));
         if (taken) {
             files.values().forEach(part -> supply.store(part, client));
         }

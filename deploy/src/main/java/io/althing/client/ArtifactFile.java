@@ -37,7 +37,6 @@ public record ArtifactFile(Path file, String digest, long size) {
         if (Files.exists(file) && !file.toFile().exists()) {
             throw UserError.usage("the name of " + file + " is not UTF-8; rename it");
         }
-
         try (InputStream in = Files.newInputStream(file)) {
             var digest = new DigestInputStream(in, Sha256.begin());
             byte[] chunk = new byte[CHUNK];
@@ -69,7 +68,7 @@ public record ArtifactFile(Path file, String digest, long size) {
     public String store(ApiClient client, Consumer<String> progress) {
         String path = "/v1/artifacts/" + digest;
         ApiRequest head = ApiRequest.head(path);
-        ApiResponse there = isLarge() ? new RateLimit().answer(() -> client.send(head)) : client.send(head);
+        ApiResponse there = new RateLimit().answer(() -> client.send(head));
         if (there.ok() && there.headers().firstValueAsLong("Content-Length").orElse(size) == size) {
             return there.region();
         }
@@ -97,8 +96,8 @@ public record ArtifactFile(Path file, String digest, long size) {
                 trial.orThrow();
             }
         }
-        return client.need(ApiRequest.putFile("/v1/artifacts/" + digest, file, size, tenths("sent", 0, progress)))
-                .region();
+        ApiRequest put = ApiRequest.putFile("/v1/artifacts/" + digest, file, size, tenths("sent", 0, progress));
+        return new RateLimit().outlast(() -> client.need(put)).region();
     }
 
     private String resume(ApiClient client, String region, Consumer<String> progress) {

@@ -5,10 +5,11 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Lets a transfer of files wait for a rate limit. Once waiting has not helped it waits no more: a proxy without its node may answer 503, too.
+ * Lets a series of requests wait for a rate limit. Once waiting has not helped it waits no more: a proxy without its node may answer 503, too.
  * Thread-safe.
  */
 public final class RateLimit {
@@ -54,6 +55,19 @@ public final class RateLimit {
             ApiResponse answer = request.send();
             if (!waits(repeats, answer.status(), answer.headers())) {
                 return answer;
+            }
+        }
+    }
+
+    /** The result of work that may be repeated. A change with an unknown outcome has had its repeats already. */
+    public <T> T outlast(Supplier<T> work) {
+        for (int repeats = 0;; repeats++) {
+            try {
+                return work.get();
+            } catch (ApiProblemException e) {
+                if (e.exitCode() == ExitCode.OUTCOME_UNKNOWN || !sleeps(repeats, e.pause().stream().toList())) {
+                    throw e;
+                }
             }
         }
     }

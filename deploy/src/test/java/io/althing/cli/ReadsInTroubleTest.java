@@ -276,6 +276,20 @@ class ReadsInTroubleTest {
         assertThat(said.toString()).contains(end).doesNotContain("--until-monitored");
     }
 
+    @Test
+    void a_region_that_has_left_and_is_absent_does_not_end_the_wait_for_the_others() {
+        String read = "GET /v1/rollouts/" + ExitCodesTest.ID;
+        String whole = """
+                {"rollout": {"model": "m", "state": "%s"}, "parts": [{"region": "eu-west", "phase": "rolled-back"}],
+                 "waits": {"eu-west": {"rule": "unconfirmed"}}}""";
+        us.answerOnce(read, 200, whole.formatted("monitoring")).answer(read, 200, whole.formatted("succeeded-partly"))
+                .answer("GET /v1/regions/eu-west", 200, "{\"absent\": true}")
+                .answer("GET /v1/events?tags=false", 200, "");
+
+        assertThat(run("rollout", "watch", ExitCodesTest.ID, "--until-monitored")).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("succeeded in part").doesNotContain("is absent");
+    }
+
     @ParameterizedTest
     @CsvSource({"v2, 0", "v1, 1"})
     void a_watch_that_hears_late_of_the_success_fails_if_the_version_was_rolled_back_meanwhile(String served,

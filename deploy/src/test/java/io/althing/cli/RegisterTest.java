@@ -60,7 +60,7 @@ class RegisterTest {
                 assertThat(told.toString()).contains(option + " has a value without a name");
             }
             assertThat(register(region, model, "--metric=auc=0.9,f1=0.8", "--metric=loss=1", "--metric=loss=",
-                    "--metric=recall =1e-3",
+                    "--metric=recall = 1e-3",
                     "--parameter=lr=0.1,depth=3", "--parameter=tree=Tree(a=1, b=2)")).as(told.toString()).isZero();
 
             assertThat(told.toString())

@@ -1,0 +1,58 @@
+package io.althing.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.client.ArtifactFile;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A rate limit that lets fewer requests through in a row than a command needs. */
+class TightLimitTest {
+    private final Path dir;
+    private final StringWriter said = new StringWriter();
+    @AutoClose
+    private final FakeRegion us = new FakeRegion("us-east");
+
+    TightLimitTest(@TempDir Path dir) throws IOException {
+        this.dir = dir;
+        FakeRegion.endpoints(us).write(dir.resolve("endpoints.json"));
+    }
+
+    private int run(String... words) {
+        return Cli.ask(dir.resolve("endpoints.json"), said, words);
+    }
+
+    private void afterOneRefusal(String request, int status, String json) {
+        us.answerOnce(request, 429, "<html>").answer(request, status, json);
+    }
+
+    @Test
+    void a_registration_repeats_each_refused_request() throws IOException {
+        Path model = Files.writeString(dir.resolve("weights"), "weights");
+        Path schema = Files.writeString(dir.resolve("io.json"), "{}");
+        String artifact = "/v1/artifacts/" + ArtifactFile.of(model).digest();
+        afterOneRefusal("HEAD " + artifact, 404, FakeRegion.BLANK);
+        afterOneRefusal("PUT " + artifact, 201, "{}");
+        afterOneRefusal("POST /v1/models/m/versions", 201, "{\"model\": \"m\", \"version\": \"v1\"}");
+
+        assertThat(run("version", "register", "m", "v1", model.toString(), "--untried", "--io-schema",
+                schema.toString())).as(said.toString()).isZero();
+        assertThat(us.asked.stream().filter(asked -> asked.line().startsWith("POST")).map(FakeRegion.Asked::key)
+                .distinct()).hasSize(1);
+    }
+
+    @Test
+    void a_watch_repeats_only_the_refused_read() {
+        us.answer("GET /v1/events?tags=false", 200, "").answer("GET /v1/rollouts/" + ExitCodesTest.ID, 200,
+                "{\"rollout\": {\"model\": \"m\", \"state\": \"succeeded\"}}");
+        afterOneRefusal("GET /v1/models/m/serving", 200, "{\"items\": []}");
+
+        assertThat(run("rollout", "watch", ExitCodesTest.ID)).as(said.toString()).isZero();
+        assertThat(us.asked).filteredOn(asked -> asked.line().contains("/v1/rollouts/")).hasSize(1);
+    }
+}
