@@ -29,6 +29,9 @@ final class WatchOutput {
     void whole(ApiResponse now, RolloutShares served) {
         now.json().path("parts").forEach(part -> {
             shares.put(Views.text(part, "region"), served.live(part));
+            if (part.path("gradual").asBoolean()) {
+                shares.remove(Views.text(part, "region"));
+            }
             if (part.path("step").asInt() < 0) {
                 notBegun.add(Views.text(part, "region"));
             }
@@ -58,9 +61,11 @@ final class WatchOutput {
             Lanes.share(event).ifPresent(share -> {
                 String region = Views.text(event.data(), "region");
                 shares.put(region, share);
-                if (event.type().equals("region-rolled-back") && mayKeep.contains(region)) {
+                // no event tells of the steps of a gradual rollback
+                if (event.data().path("gradual").asBoolean()
+                        || (event.type().equals("region-rolled-back") && mayKeep.contains(region))) {
                     shares.remove(region);
-                } else if (!event.data().path("gradual").asBoolean()) {
+                } else {
                     out.println(Lanes.bars(shares, TerminalWriter.columns(out)));
                 }
             });

@@ -51,6 +51,25 @@ class RolloutSharesTest {
     }
 
     @Test
+    void a_region_that_the_version_leaves_in_steps_has_no_bar() {
+        us.answerOnce("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"state\": \"running\"}}")
+                .answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"state\": \"aborted\"}}")
+                .answer("GET /v1/events?tags=false", 200,
+                        """
+                                data: {'id': '1.0', 'type': 'region-rolled-back', 'data': {'rollout': 'ID', 'region': 'ap', 'gradual': true}}
+
+                                data: {'id': '2.0', 'type': 'region-rolled-back', 'data': {'rollout': 'ID', 'region': 'eu'}}
+
+                                """
+                                .replace("ID", ID).replace('\'', '"'));
+        var said = new StringWriter();
+
+        Cli.ask(endpoints, said, "rollout", "watch", ID);
+
+        assertThat(said.toString()).contains("eu □").doesNotContain("ap □");
+    }
+
+    @Test
     void a_region_that_serves_the_version_already_has_a_full_bar() {
         var json = new JsonMapper();
         var shares = new RolloutShares(json.createObjectNode().put("version", "v2"),
