@@ -107,7 +107,8 @@ def _by_name(values: Mapping[str, Any]) -> dict[str, Any]:
 
 def metrics(values: Mapping[str, Any]) -> dict[str, str]:
     """With an array of one number as that number, since searches compare only numbers."""
-    found = texts({name: _single(_builtin(_element(value))) for name, value in _by_name(values).items()})
+    numbers = {name: _single(_builtin(_element(value))) for name, value in _by_name(values).items()}
+    found = {name: text.strip() for name, text in texts(numbers).items()}
     others = [name for name, text in found.items() if not _NUMBER.fullmatch(text)]
     if others:
         warnings.warn(f"searches cannot compare the metrics {others}; give one finite number for each", stacklevel=3)

@@ -11,7 +11,7 @@ _FAILED = ("succeeded-partly", "aborted", "rolled-back", "recovered", "escalated
 _DOUBTS = ("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
 _ALL_USERS = 10_000
 _LASTING_SECONDS = 15
-_LEAVING = re.compile(r"; if its agent stays away, (go on without|end the rollout) .*(?=\)$)")
+_LEAVING = re.compile(r"; if its agent stays away, ((go on without|end the rollout) .*(?=\)$)|that delays .*? --reason TEXT)")
 
 
 def lines(rollout: Rollout, first_seen: dict[str, float], now: float) -> list[str]:

@@ -403,6 +403,11 @@ class ClientTest(unittest.TestCase):
         told = [_watch.lines(rollout, seen, second)[-1] for second in (0, 14, 15)]
         self.assertEqual(["  us: canary at 5 % (us has not confirmed yet)"] * 2 + [f"  us: canary at 5 % ({detail})"], told)
 
+        part.update(phase="rolled-back", why="harm")
+        detail = "us has not confirmed yet; if its agent stays away, that delays the end: althing region absent us --reason TEXT"
+        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
+        self.assertEqual("  us: rolled-back (us has not confirmed yet; harm)", _watch.lines(rollout, seen, 16)[-1])
+
     def test_a_large_file_is_sent_to_a_node_once(self):
         file = _files.File("weights", "other", os.urandom(1 << 20))
         blocks, sent = file.blocks, []
@@ -755,8 +760,8 @@ class ClientTest(unittest.TestCase):
     def test_a_metric_needs_a_name(self):
         self.assertRaisesRegex(althing.InvalidInput, "no name", _values.metrics, {"": 1})
 
-    def test_the_blanks_of_a_csv_header_are_no_part_of_a_name(self):
-        self.assertEqual(_values.metrics({"acc": 0.9, " f1": 0.8}), {"acc": "0.9", "f1": "0.8"})
+    def test_the_blanks_of_a_csv_file_are_no_part_of_a_metric(self):
+        self.assertEqual(_values.metrics({"acc": 0.9, " f1": " 0.8"}), {"acc": "0.9", "f1": "0.8"})
 
     def test_an_array_of_one_number_is_a_metric_and_a_longer_one_gets_a_warning(self):
         with self.assertWarnsRegex(UserWarning, r"metrics \['folds'\]"):
