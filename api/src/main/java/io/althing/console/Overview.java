@@ -21,6 +21,7 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.GovernedAlias;
+import io.althing.registry.rules.Questions;
 import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
@@ -34,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The first page: what needs a person, what each region serves, and what is under way. */
-public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes, List<Lane> lanes,
+public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes, List<Lane> lanes,
         List<Journey> rollouts, boolean models,
         List<StoryLine> latest) {
     public Overview {
@@ -43,6 +44,18 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         lanes = List.copyOf(lanes);
         rollouts = List.copyOf(rollouts);
         latest = List.copyOf(latest);
+    }
+
+    /** @param waivers the rollouts that may go on without evidence once the freeze is lifted, in words */
+    public record Frozen(Freeze freeze, String waivers) {
+        static Frozen of(RegistryState state, Freeze freeze, List<Journey> journeys) {
+            return new Frozen(freeze, journeys.stream().map(Journey::rollout)
+                    .flatMap(rollout -> Questions.waived(state, rollout).stream()
+                            .filter(region -> freeze.holds(state, rollout.model(), region))
+                            .map(region -> " All users in " + region + " may then get " + rollout.model() + " "
+                                    + rollout.version() + " without evidence."))
+                    .collect(Collectors.joining()));
+        }
     }
 
     /** Something that waits for a person. */
@@ -124,7 +137,9 @@ public record Overview(PageLayout layout, List<Need> needs, List<Freeze> freezes
         state.all(Table.AGENTS, "")
                 .forEach(agents -> agents.advice().forEach(advice -> needs.add(new Need(advice, "/console/cluster"))));
         PoliciesPage.troubles(state).forEach(words -> needs.add(new Need(words, "/console/policies")));
-        return new Overview(layout, needs.stream().distinct().toList(), Freeze.active(state, now.time()), lanes,
+        return new Overview(layout, needs.stream().distinct().toList(),
+                Freeze.active(state, now.time()).stream().map(freeze -> Frozen.of(state, freeze, journeys)).toList(),
+                lanes,
                 journeys, !state.range(Table.MODELS, "", Optional.empty(), 1).isEmpty(), List.of());
     }
 

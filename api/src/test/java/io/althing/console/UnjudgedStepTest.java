@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Command;
 import io.althing.registry.Finding;
+import io.althing.registry.FreezeId;
+import io.althing.registry.FreezeRollouts;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,13 @@ class UnjudgedStepTest {
 
         town.does(Town.OPERATOR, new Command.PauseRollout(id, "lunch"));
         assertThat(dialog(id, "Resume")).contains("ap-south may already go on without evidence");
+
+        town.at(Instant.now());
+        town.does(Town.OPERATOR, new FreezeRollouts(new FreezeId(town.ulid()), Instant.now().plusSeconds(3_600),
+                List.of(), List.of(), "weekend"));
+        assertThat(
+                Overview.of(town.state(), Optional.empty(), FRAME, new PastRollouts()).freezes().getFirst().waivers())
+                .contains("ap-south may then get digits v2 without evidence");
     }
 
     @Test

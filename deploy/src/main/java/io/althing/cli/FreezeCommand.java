@@ -91,7 +91,8 @@ final class FreezeCommand implements Callable<Integer> {
             return others.size() < all.size()
                     ? others.stream()
                             .filter(other -> overlap(begun.path("models"), other.path("models"))
-                                    && overlap(begun.path("regions"), other.path("regions")))
+                                    && overlap(begun.path("regions"), other.path("regions"))
+                                    && !excepted(begun.path("models"), other.path("except")))
                             .map(other -> "this does not replace " + line(other)).toList()
                     : List.of(
                             "warning: this freeze has ended already, or somebody has lifted it; see `althing freeze --list`");
@@ -104,6 +105,12 @@ final class FreezeCommand implements Callable<Integer> {
         return names.isEmpty() || others.isEmpty()
                 || names.valueStream().map(JsonNode::asText).anyMatch(name -> others.valueStream()
                         .map(JsonNode::asText).anyMatch(other -> covers(name, other) || covers(other, name)));
+    }
+
+    private static boolean excepted(JsonNode names, JsonNode except) {
+        return !names.isEmpty() && names.valueStream().map(JsonNode::asText).allMatch(name -> except.valueStream()
+                .map(JsonNode::asText)
+                .anyMatch(lifted -> lifted.equals(name) || (lifted.endsWith("*") && covers(lifted, name))));
     }
 
     /** A name also stands for its segments, whose names follow it after a dot. */

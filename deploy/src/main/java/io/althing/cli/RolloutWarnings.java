@@ -8,11 +8,14 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
 /** What a command reads after it has changed a rollout. The change stands, so a failed read is no error. */
 final class RolloutWarnings {
+    private static final Duration FIRST_STEPS = Duration.ofSeconds(3);
+
     private RolloutWarnings() {}
 
     static void ofIdleRegions(ClusterOptions cluster, ApiClient client) {
@@ -58,9 +61,31 @@ final class RolloutWarnings {
                     + " may already go on without evidence for "
                     + Views.text(shown.path("rollout"), "model") + " " + Views.text(shown.path("rollout"), "version")
                     + ", by an"
-                    + " earlier --without-evidence or by policy; to take the version back: althing rollout abort "
-                    + Views.text(shown.path("rollout"), "id") + " --reason TEXT");
+                    + " earlier --without-evidence or by policy; to take the version back: "
+                    + wayBack(shown.path("rollout")));
         }
+    }
+
+    /** A rollout that has just been let go may end before the reader can abort it. */
+    static String wayBack(JsonNode rollout) {
+        return "althing rollout abort " + Views.text(rollout, "id")
+                + " --reason TEXT, or if the rollout has ended: althing rollback "
+                + Views.text(rollout, "model") + " " + Views.text(rollout, "version") + " --reason TEXT";
+    }
+
+    /** Waits a moment until these rollouts have taken the first steps that are due. Only then does one that finds no room say so. */
+    static void awaitFirstSteps(ApiClient client, List<JsonNode> rollouts) throws InterruptedException {
+        long end = System.nanoTime() + FIRST_STEPS.toNanos();
+        for (JsonNode rollout : rollouts) {
+            while (System.nanoTime() - end < 0 && beginsNow(shownIfReadable(client, Views.text(rollout, "id")))) {
+                Thread.sleep(FIRST_STEPS.dividedBy(10));
+            }
+        }
+    }
+
+    private static boolean beginsNow(JsonNode shown) {
+        return shown.path("parts").valueStream().anyMatch(part -> Views.text(part, "phase").equals("waiting")
+                && !shown.path("waits").has(Views.text(part, "region")));
     }
 
     static String unread(String what, String rollout) {

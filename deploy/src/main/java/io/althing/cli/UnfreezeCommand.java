@@ -48,7 +48,7 @@ final class UnfreezeCommand implements Callable<Integer> {
     private String reason = "";
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         List<String> names = FreezeCommand.names(spec, "--models", models);
         ApiClient client = cluster.client("operator");
         Optional<JsonNode> unnamed = freeze.isPresent() ? Optional.empty() : only(client, names);
@@ -70,6 +70,7 @@ final class UnfreezeCommand implements Callable<Integer> {
             cluster.progress((names.isEmpty() ? "the" : "these models'")
                     + " rollouts could not be read; to see which go on: althing rollout list --active");
         } else if (!names.isEmpty()) {
+            RolloutWarnings.awaitFirstSteps(client, rollouts.get());
             rollouts.get().forEach(rollout -> tellOf(client, rollout));
         }
         String lifted = "freeze " + id.get() + " is lifted"
@@ -96,8 +97,8 @@ final class UnfreezeCommand implements Callable<Integer> {
     /** Whoever makes way for a fix may not know of the rollout that has waited, nor that the fix still waits. */
     private void tellOf(ApiClient client, JsonNode rollout) {
         cluster.progress("this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
-                + Views.text(rollout, "version") + "; to take it back in all its regions: althing rollout abort "
-                + Views.text(rollout, "id") + " --reason TEXT");
+                + Views.text(rollout, "version") + "; to take it back in all its regions: "
+                + RolloutWarnings.wayBack(rollout));
         RolloutWarnings.ofWaits(cluster, client, rollout);
     }
 

@@ -199,6 +199,32 @@ class FreezeCommandTest {
     }
 
     @Test
+    void a_wait_for_room_is_told_although_it_begins_only_with_another_rollouts_first_step() {
+        String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"state\": \"running\", \"scope\": [\"eu\"]}";
+        String read = "GET /v1/rollouts/R1";
+        String shown = "{\"parts\": [{\"region\": \"eu\", \"phase\": \"waiting\"}], \"waits\": {%s}}";
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
+                .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200, list(rollout))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list(FREEZE));
+        region.beforeAnswer = () -> region.answer(read, 200,
+                shown.formatted(region.asked.stream().filter(asked -> asked.line().equals(read)).count() < 3
+                        ? ""
+                        : "\"eu\": {\"rule\": \"too-many-rollouts\", \"detail\": \"waits for room\"}"));
+
+        assertThat(run("unfreeze", "--models=iris")).isZero();
+        assertThat(told.toString()).contains("warning: waits for room");
+    }
+
+    @Test
+    void a_freeze_says_nothing_of_one_that_is_lifted_for_its_models() {
+        String own = FREEZE.replace("}", ", \"models\": [\"iris\"]}");
+        region.answer("POST /v1/freezes", 201, own).answer("GET /v1/freezes?consistency=linearizable", 200,
+                list(own, FREEZE.replace(ID, "FIRST").replace("}", ", \"except\": [\"i*\"]}")));
+        assertThat(run("freeze", "--until=3d", "--reason=sale", "--models=iris")).isZero();
+        assertThat(told.toString()).doesNotContain("does not replace");
+    }
+
+    @Test
     void whoever_lifts_a_whole_freeze_is_told_of_a_waiver() {
         String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"version\": \"v2\", \"state\": \"running\", \"scope\": [\"eu\"]}";
         region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
@@ -207,7 +233,8 @@ class FreezeCommandTest {
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list());
 
         assertThat(run("unfreeze")).isZero();
-        assertThat(told.toString()).contains("eu may already go on without evidence for iris v2");
+        assertThat(told.toString()).contains("eu may already go on without evidence for iris v2",
+                "althing rollback iris v2");
     }
 
     @Test
