@@ -16,6 +16,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Segment;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -248,7 +249,10 @@ record Preview(RegistryState state, Actor reader) {
         return names.isEmpty()
                 ? ""
                 : " A rollback of " + names + " would now return to " + version
-                        + ". Afterwards it needs another good version that the region has served, and fails without one.";
+                        + ". Afterwards it needs another good version that the region has served"
+                        + (Segment.heldBy(state, model).isPresent()
+                                ? "; without one, users return to their next segment or to the main model."
+                                : ", and fails without one.");
     }
 
     /** The users of a holdback would get such a version, but the region would not return to it. */

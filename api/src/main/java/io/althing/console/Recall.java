@@ -167,6 +167,16 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 + (segments ? ofSegments() : "") + effects.getOrDefault(Optional.of(version), "");
     }
 
+    /** What a person whose roles are limited to regions is told in place of the button "Quarantine". */
+    public String withoutQuarantine(ModelName model, VersionId version) {
+        boolean mayReturn = allowed
+                && !effects.getOrDefault(Optional.of(version), Preview.REFUSED).startsWith(Preview.REFUSED);
+        return "A quarantine needs the role operator in all regions." + (mayReturn
+                ? " To keep your regions from returning to " + version + ": althing rollback " + model + " " + version
+                        + " --regions " + names(",") + " --reason TEXT"
+                : "");
+    }
+
     /** What a person is told who is about to lift the version's quarantine. */
     public String liftWords(VersionId version) {
         return version + " may be rolled out again" + main

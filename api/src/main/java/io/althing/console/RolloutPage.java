@@ -147,9 +147,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
         if (reach != Reach.GONE && !recall.map(Recall::allowed).orElse(true)) {
             notes.add("A rollback needs the role operator for " + rollout.model() + " in at least one region.");
         }
-        if (reach == Reach.MAY_RETURN && recall.filter(own -> !own.regions().isEmpty()).isPresent()) {
-            notes.add("A quarantine needs the role operator in all regions.");
-        }
+        recall.filter(own -> reach == Reach.MAY_RETURN && !own.regions().isEmpty())
+                .ifPresent(own -> notes.add(own.withoutQuarantine(rollout.model(), rollout.version())));
         recall.flatMap(Recall::main).filter(main -> !notes.isEmpty()).ifPresent(
                 main -> notes.add("For a segment, the roles must also hold for its main model " + main + "."));
         return notes;

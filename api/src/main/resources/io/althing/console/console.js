@@ -185,7 +185,7 @@ const REFUSALS = {
   401: 'Your sign-in has ended. Sign in again in another tab and press the button once more, or cancel',
   412: 'The rollout has moved on since this page showed it. Cancel, and look again',
 };
-const NO_FREEZE = 'By now no freeze holds this rollout, and it ends no monitoring or watch.';
+const NO_WARNING = 'By now a warning about a policy, a freeze, a monitoring, a watch or another model no longer applies.';
 const DOUBLE_PRESS = 700;
 let pressed;
 let pressedBy;
@@ -216,12 +216,8 @@ async function renewPreview({post, body}, request) {
 }
 
 // whoever follows a refusal's advice in another tab comes back to a dialog that has no button to check again
-document.addEventListener('visibilitychange', async () => {
-  if (document.hidden || !dialog.open || !dialog.querySelector('#ask-ok').hidden) return;
-  const [what, fault] = ['#ask-what', '#ask-fault'].map(part => dialog.querySelector(part));
-  const [shown, refusal] = [what.textContent, fault.textContent];
-  await renewPreview(pressed.dataset, sent);
-  if (what.textContent !== shown && fault.textContent === refusal && !sent.unsettled) fault.textContent = '';
+document.addEventListener('visibilitychange', () => {
+  if (!document.hidden && dialog.open && dialog.querySelector('#ask-ok').hidden) renewPreview(pressed.dataset, sent);
 });
 
 function ask(button, reason = '') {
@@ -382,9 +378,9 @@ async function unseenEnd({dataset: {post}}, body) {
   const button = page.querySelector(`[data-post="${post}"]`)?.dataset;
   const ends = button?.ends?.trim() ?? '';
   if (!button || sent !== request || ends === shownEnds) return undefined;
-  what.textContent = what.textContent.replace(NO_FREEZE, '').replace(shownEnds, '');
+  what.textContent = what.textContent.replace(NO_WARNING, '').replace(shownEnds, '');
   shownEnds = ends;
-  return ends || NO_FREEZE;
+  return ends || NO_WARNING;
 }
 
 // An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing or a bad version, or that a rollback has begun.

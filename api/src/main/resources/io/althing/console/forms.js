@@ -388,8 +388,9 @@ async function newVersion() {
     const {file, missing} = own || {};
     if (missing) throw new Error(`${file.name} keeps weights in ${missing}; choose both files${missing.includes('/') ? ' with althing version register, since a browser sends no folders' : ''}`);
     const [examples] = form.elements.examples.files;
-    if (examples && [...form.elements.files.files].some(each => each.name === EXAMPLES)) throw new Error(`The examples are stored as ${EXAMPLES}, and one of the model's files has that name; choose it only once`);
-    if (examples) await requireExamples(examples);
+    const amongFiles = [...form.elements.files.files].find(each => each.name === EXAMPLES);
+    if (examples && amongFiles) throw new Error(`The examples are stored as ${EXAMPLES}, and one of the model's files has that name; choose it only once`);
+    if (examples ?? amongFiles) await requireExamples(examples ?? amongFiles);
     await requireSameModel();
     // a bad or taken name is refused before a long upload; after an unsettled try, that try may have taken it
     const known = unsettled.key ? {} : await ask('GET', `/v1/models/${model}/versions/${encodeURIComponent(version)}?consistency=local`);

@@ -259,7 +259,7 @@ class RollOutDialogTest {
                         yes.click()""");
         browser.value(CONFIRM);
         browser.await(
-                "ask.innerText.includes('no freeze holds') && !ask.innerText.includes('Frozen') && !window.approved");
+                "ask.innerText.includes('no longer applies') && !ask.innerText.includes('Frozen') && !window.approved");
         browser.value(CONFIRM);
         browser.await("window.approved");
     }
