@@ -155,8 +155,10 @@ class Client:
         trouble = ""
         next_upload, pause = 0.0, 1.0
         doubt_after = _DOUBT_SECONDS
+        # only an answer from after the time is up ends the wait: sending the files again may take long
+        late = time.monotonic() >= end
         while not version.ready:
-            if time.monotonic() >= end:
+            if late:
                 raise TimedOut(
                     f"{name} is registered, but not ready after {timeout:g} s: verified in {version.verified_in}{trouble}."
                     " The regions go on fetching its files; see `althing status`."
@@ -169,11 +171,12 @@ class Client:
                 trouble = ", when a region last answered"
             except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
+            late = time.monotonic() >= end
             if not version.verified_in and not trouble and time.monotonic() - start >= doubt_after:
                 # behind a load balancer, the node that took the files may be gone although its address answers
                 holders, supplied = dict.fromkeys(holders, "another node"), set()
                 doubt_after = 3 * (time.monotonic() - start)
-            if not version.ready and self._api.node not in supplied and time.monotonic() >= next_upload:
+            if not (version.ready or late) and self._api.node not in supplied and time.monotonic() >= next_upload:
                 if self._gather(holders):
                     supplied.add(self._api.node)
                 else:

@@ -10,6 +10,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
+import io.althing.client.RateLimit;
 import io.althing.client.UserError;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
@@ -46,7 +47,7 @@ final class ModelCommands {
             }
         }
         try {
-            JsonNode known = client.need(ApiRequest.get("/v1/models/" + model)).json();
+            JsonNode known = new RateLimit().outlast(() -> client.need(ApiRequest.get("/v1/models/" + model))).json();
             Stream.of("owner", "description")
                     .filter(field -> !body.path(field).asText().isEmpty() && !body.get(field).equals(known.get(field)))
                     .forEach(field -> cluster.progress("warning: " + model + " exists, and keeps its " + field));

@@ -37,9 +37,11 @@ final class ReadyVersion {
         String told = "";
         String trouble = "";
         var limit = new RatePause(Duration.ofSeconds(1));
+        // only an answer from after the time is up ends the wait: sending the files again may take long
+        boolean late = patience.isZero();
         while (!version.path("ready").asBoolean()) {
             String holders = "verified in " + Views.orNone(Views.join(version.path("verifiedIn")));
-            if (Duration.ofNanos(System.nanoTime() - start).compareTo(patience) >= 0) {
+            if (late) {
                 throw new UserError(ExitCode.REFUSED, name + " is registered, but not ready after "
                         + patience.toSeconds() + " s: " + holders + trouble
                         + ". The regions go on fetching its files; see `althing status` and `althing version show "
@@ -60,12 +62,14 @@ final class ReadyVersion {
                                 ? read.briefly()
                                 : read);
                 version = answer.json();
-                if (!version.path("ready").asBoolean()) {
+                late = System.nanoTime() - start >= patience.toNanos();
+                if (!version.path("ready").asBoolean() && !late) {
                     answering.accept(answer);
                 }
                 trouble = "";
                 limit.over();
             } catch (UserError e) {
+                late = System.nanoTime() - start >= patience.toNanos();
                 limit.met(e);
                 if (e.exitCode() != ExitCode.UNREACHABLE
                         && !(e instanceof ApiProblemException said && said.problem().saysNothing())) {

@@ -98,7 +98,7 @@ final class RolloutWatch {
             renewed = false;
             pauseIfStreamsBringNothing();
             ApiClient client = all.get().first(answering).connectedFirst();
-            try (EventStream events = streams.open(client, lastSeen, () -> read(client).region())) {
+            try (EventStream events = streams.open(client, lastSeen, () -> withinLimit(() -> read(client)).region())) {
                 ApiResponse now = withinLimit(() -> read(client));
                 RolloutShares served = withinLimit(() -> RolloutResult.served(client, now.json()));
                 List<String> behind = RolloutResult.behind(served, now.json());

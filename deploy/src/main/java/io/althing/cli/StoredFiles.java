@@ -81,13 +81,14 @@ final class StoredFiles {
     private static void name(ApiClient holder, JsonNode body, ArtifactFile file, Consumer<String> progress) {
         ApiRequest call = ApiRequest.post(FILES, body).withKey(UUID.randomUUID().toString());
         long end = System.nanoTime() + COPYING.plusSeconds(file.size() / SLOWEST).toNanos();
-        ApiResponse answer = holder.send(call);
+        var limit = new RateLimit();
+        ApiResponse answer = limit.answer(() -> holder.send(call));
         while (!answer.ok() && answer.problem().rule().equals("copying") && System.nanoTime() - end < 0) {
             progress.accept("waiting for other regions to fetch " + file.file().getFileName());
-            answer = holder.send(call);
+            answer = limit.answer(() -> holder.send(call));
         }
         if (!answer.ok()) {
-            new RateLimit().outlast(() -> holder.need(call));
+            holder.need(call);
         }
     }
 

@@ -2,11 +2,19 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
 import io.althing.client.ArtifactFile;
+import io.althing.client.JsonNodes;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +52,39 @@ class TightLimitTest {
                 schema.toString())).as(said.toString()).isZero();
         assertThat(us.asked.stream().filter(asked -> asked.line().startsWith("POST")).map(FakeRegion.Asked::key)
                 .distinct()).hasSize(1);
+    }
+
+    @Test
+    void a_model_that_exists_is_read_after_a_refusal() {
+        us.answer("POST /v1/models", 409, "{\"type\": \"https://althing.io/problems/already-exists\"}");
+        afterOneRefusal("GET /v1/models/m", 200, "{\"model\": \"m\"}");
+
+        assertThat(run("model", "create", "m", "--if-missing")).as(said.toString()).isZero();
+    }
+
+    @Test
+    void a_watch_whose_stream_and_first_read_are_refused_reads_again() {
+        us.answer("GET /v1/events?tags=false", 429, "<html>").answer("GET /v1/models/m/serving", 200,
+                "{\"items\": []}");
+        afterOneRefusal("GET /v1/rollouts/" + ExitCodesTest.ID, 200,
+                "{\"rollout\": {\"model\": \"m\", \"state\": \"succeeded\"}}");
+
+        assertThat(run("rollout", "watch", ExitCodesTest.ID)).as(said.toString()).isZero();
+    }
+
+    @Test
+    void a_version_that_became_ready_while_its_files_were_held_up_is_not_called_late() throws Exception {
+        String read = "GET /v1/models/m/versions/v1";
+        us.answerOnce(read, 200, "{\"ready\": false, \"model\": \"m\"}").answer(read, 200, "{\"ready\": true}");
+        var client = ApiClient.of(FakeRegion.endpoints(us), Optional.empty());
+        Duration patience = Duration.ofSeconds(2);
+        client.send(ApiRequest.get("/v1/models"));
+
+        JsonNode version = ReadyVersion.await(() -> client, JsonNodes.object().put("model", "m").put("version", "v1"),
+                patience, words -> {}, pending -> new CompletableFuture<Boolean>()
+                        .completeOnTimeout(true, patience.toMillis(), TimeUnit.MILLISECONDS).join());
+
+        assertThat(version.path("ready").asBoolean()).isTrue();
     }
 
     @Test
