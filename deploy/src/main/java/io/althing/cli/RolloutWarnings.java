@@ -37,7 +37,8 @@ final class RolloutWarnings {
         try {
             client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json().path("waits")
                     .valueStream()
-                    .filter(wait -> Set.of("frozen", "failing", "too-many-rollouts").contains(Views.text(wait, "rule")))
+                    .filter(wait -> Set.of("frozen", "window", "failing", "too-many-rollouts")
+                            .contains(Views.text(wait, "rule")))
                     .map(wait -> "warning: " + Views.text(wait, "detail"))
                     .distinct().forEach(cluster::progress);
         } catch (UserError unanswered) {
@@ -69,8 +70,7 @@ final class RolloutWarnings {
     /** A rollout that has just been let go may end before the reader can abort it. */
     static String wayBack(JsonNode rollout) {
         return "althing rollout abort " + Views.text(rollout, "id")
-                + " --reason TEXT, or if the rollout has ended: althing rollback "
-                + Views.text(rollout, "model") + " " + Views.text(rollout, "version") + " --reason TEXT";
+                + " --reason TEXT (if the rollout has ended by then, that names the command to use)";
     }
 
     /** Waits a moment until these rollouts have taken the first steps that are due. Only then does one that finds no room say so. */

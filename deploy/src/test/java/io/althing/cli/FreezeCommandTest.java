@@ -188,12 +188,14 @@ class FreezeCommandTest {
                                 rollout.replace("v2", "v3").replace("running", "awaiting-approval"),
                                 rollout.replace("v2", "v4").replace("eu", "ap")))
                 .answer("GET /v1/rollouts/R1", 200,
-                        "{\"waits\": {\"eu\": {\"rule\": \"too-many-rollouts\", \"detail\": \"waits for room\"}}}")
+                        "{\"waits\": {\"eu\": {\"rule\": \"too-many-rollouts\", \"detail\": \"waits for room\"},"
+                                + " \"us\": {\"rule\": \"window\", \"detail\": \"us takes no steps\"}}}")
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list(FREEZE));
 
         assertThat(run("unfreeze", "--models=iris", "-o", "json")).isZero();
         assertThat(told.toString())
-                .contains("iris v2", "iris v3", "althing rollout abort R1", "warning: waits for room")
+                .contains("iris v2", "iris v3", "althing rollout abort R1", "warning: waits for room",
+                        "warning: us takes no steps")
                 .doesNotContain("churn",
                         "v4");
     }
@@ -234,7 +236,7 @@ class FreezeCommandTest {
 
         assertThat(run("unfreeze")).isZero();
         assertThat(told.toString()).contains("eu may already go on without evidence for iris v2",
-                "althing rollback iris v2");
+                "althing rollout abort R1");
     }
 
     @Test

@@ -209,7 +209,8 @@ public final class FeatureLevel {
      * {@code --reason}. */
     public static final int HARM_UNWAIVED = 42;
 
-    /** From this level on, a rollback without a version asks for one if the newest is only the way back of its regions. */
+    /** From this level on, a rollback without a version asks for one if the newest is only the way back of its regions, and a late abort
+     * names the rollback of what its rollout brought. */
     public static final int NEWEST_AS_WAY_BACK = 43;
 
     private static final int OF_BUILD = Math.max(NEWEST_AS_WAY_BACK, CommandRules.newest(Command.class));

@@ -78,6 +78,25 @@ class RepeatedRollbackStoryTest {
     }
 
     @Test
+    void a_late_abort_names_the_rollback_of_what_its_own_rollout_brought() {
+        town.promote(town.rollout(V2, US), US);
+        RolloutId id = town.rollout(V2, AP);
+        town.promote(id, AP);
+
+        assertThat(town.refused(OPERATOR, new Command.AbortRollout(id, "harm")).detail())
+                .contains("only this rollout: althing rollback digits v2 --regions ap-south --reason TEXT");
+    }
+
+    @Test
+    void a_late_abort_names_the_stop_of_a_first_version() {
+        RolloutId id = Rollout.current(town.state()).findFirst().orElseThrow().id();
+
+        assertThat(town.refused(OPERATOR, new Command.AbortRollout(id, "harm")).detail())
+                .contains("althing model stop digits --regions ap-south,eu-west,us-east")
+                .doesNotContain("althing rollback");
+    }
+
+    @Test
     void a_second_rollback_names_a_region_that_has_confirmed_and_whose_returning_agent_cannot_load_the_way_back() {
         town.live(V2);
         town.does(OPERATOR, town.rollback(Optional.of(V2)));

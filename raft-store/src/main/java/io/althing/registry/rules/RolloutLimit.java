@@ -110,9 +110,9 @@ final class RolloutLimit {
                 .anyMatch(part -> Freezes.holding(state, rollout, part, at).isPresent());
     }
 
-    /** The wait for room, also behind a freeze, with the rollouts that take it. For people only. */
+    /** The wait for room, also behind a freeze or a window, with the rollouts that take it. For people only. */
     static Optional<StepGates.Wait> told(RegistryState state, Rollout rollout, StepGates.Wait wait, Instant at) {
-        if (!wait.rule().equals(RULE) && !wait.rule().equals(StepGates.FROZEN)) {
+        if (!Set.of(RULE, StepGates.FROZEN, StepGates.WINDOW).contains(wait.rule())) {
             return Optional.empty();
         }
         return wait(state, rollout).map(plain -> new StepGates.Wait(wait.rule(), wait.rule().equals(RULE)
