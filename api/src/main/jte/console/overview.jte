@@ -11,7 +11,7 @@
 <section aria-labelledby="freezes"><h2 id="freezes">Freezes</h2>
 @for(var frozen : page.freezes())!{var freeze = frozen.freeze();}
 <p>Rollouts of ${freeze.scope()}${freeze.except().isEmpty() ? "" : ","} are frozen until @template.console.time(at = freeze.until()), by ${freeze.by()}: ${freeze.reason()}</p>
-<div class="actions"><button type="button" data-post="/v1/freezes/${freeze.id().value()}/lift" data-field="reason" data-body="{}" data-what="This ends the freeze of ${freeze.scope()}. Rollouts go on, unless another freeze holds them.${frozen.waivers()} First abort those that should not. This freeze is by ${freeze.by()}: ${freeze.reason()}" disabled="${!page.layout().lifts(freeze)}">Lift the freeze</button></div>
+<div class="actions"><button type="button" data-post="/v1/freezes/${freeze.id().value()}/lift" data-field="reason" data-body="{}" data-what="This ends the freeze of ${freeze.scope()}. Rollouts go on by their policies, unless another freeze holds them. Some may give their version to all users at once.${frozen.waivers()} First abort those that should not. This freeze is by ${freeze.by()}: ${freeze.reason()}" disabled="${!page.layout().lifts(freeze)}">Lift the freeze</button></div>
 @if(!page.layout().lifts(freeze))<p class="note">Lifting it needs the role operator for all its models and regions.</p>@endif
 @endfor
 </section>

@@ -258,7 +258,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         var preview = new Preview(state, layout.actor());
         Recall known = recall;
         for (VersionEntry each : newest) {
-            if (recall.allowed() && recall.regions().isEmpty() && offersQuarantine(each)) {
+            if (recall.allowed() && offersQuarantine(each)) {
                 known = known.with(preview, model().name(), each.version().version());
             }
         }

@@ -46,12 +46,13 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
         latest = List.copyOf(latest);
     }
 
-    /** @param waivers the rollouts that may go on without evidence once the freeze is lifted, in words */
+    /** @param waivers the waived regions of the rollouts that it holds, in words; they may wait for a frozen one */
     public record Frozen(Freeze freeze, String waivers) {
         static Frozen of(RegistryState state, Freeze freeze, List<Journey> journeys) {
             return new Frozen(freeze, journeys.stream().map(Journey::rollout)
+                    .filter(rollout -> rollout.scope().stream()
+                            .anyMatch(region -> freeze.holds(state, rollout.model(), region)))
                     .flatMap(rollout -> Questions.waived(state, rollout).stream()
-                            .filter(region -> freeze.holds(state, rollout.model(), region))
                             .map(region -> " All users in " + region + " may then get " + rollout.model() + " "
                                     + rollout.version() + " without evidence."))
                     .collect(Collectors.joining()));

@@ -169,11 +169,11 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
 
     /** What a person whose roles are limited to regions is told in place of the button "Quarantine". */
     public String withoutQuarantine(ModelName model, VersionId version) {
-        boolean mayReturn = allowed
-                && !effects.getOrDefault(Optional.of(version), Preview.REFUSED).startsWith(Preview.REFUSED);
-        return "A quarantine needs the role operator in all regions." + (mayReturn
-                ? " To keep your regions from returning to " + version + ": althing rollback " + model + " " + version
-                        + " --regions " + names(",") + " --reason TEXT"
+        String effect = effects.getOrDefault(Optional.of(version), Preview.REFUSED);
+        return "A quarantine needs the role operator in all regions." + (allowed && !effect.startsWith(Preview.REFUSED)
+                ? " A rollback of " + version + " in your regions keeps them from returning to it." + effect
+                        + " To do that: althing rollback " + model + " " + version + " --regions " + names(",")
+                        + " --reason TEXT"
                 : "");
     }
 

@@ -185,7 +185,6 @@ const REFUSALS = {
   401: 'Your sign-in has ended. Sign in again in another tab and press the button once more, or cancel',
   412: 'The rollout has moved on since this page showed it. Cancel, and look again',
 };
-const NO_WARNING = 'By now a warning about a policy, a freeze, a monitoring, a watch or another model no longer applies.';
 const DOUBLE_PRESS = 700;
 let pressed;
 let pressedBy;
@@ -378,9 +377,10 @@ async function unseenEnd({dataset: {post}}, body) {
   const button = page.querySelector(`[data-post="${post}"]`)?.dataset;
   const ends = button?.ends?.trim() ?? '';
   if (!button || sent !== request || ends === shownEnds) return undefined;
-  what.textContent = what.textContent.replace(NO_WARNING, '').replace(shownEnds, '');
+  const gone = shownEnds.split(/(?<=\.) /).filter(sentence => !ends.includes(sentence)).join(' ');
+  what.textContent = what.textContent.replace(/This no longer holds: “.*?”/gs, '').replace(shownEnds, '');
   shownEnds = ends;
-  return ends || NO_WARNING;
+  return `${gone && `This no longer holds: “${gone}”`} ${ends}`.trim();
 }
 
 // An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing or a bad version, or that a rollback has begun.

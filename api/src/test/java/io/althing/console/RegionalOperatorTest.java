@@ -24,7 +24,8 @@ class RegionalOperatorTest {
     void the_command_that_closes_a_way_back_is_named_while_it_is_open() {
         RolloutId id = town.live(Town.V2);
         town.live(Town.V3);
-        assertThat(notes(id)).contains("althing rollback digits v2 --regions eu-west --reason TEXT");
+        assertThat(notes(id)).contains("althing rollback digits v2 --regions eu-west --reason TEXT",
+                "A rollback of v3 would now return to v2");
 
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.EU));
         assertThat(notes(id)).contains("A quarantine needs").doesNotContain("althing rollback");

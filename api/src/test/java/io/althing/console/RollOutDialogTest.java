@@ -250,7 +250,7 @@ class RollOutDialogTest {
     }
 
     @Test
-    void a_freeze_that_ends_behind_the_dialog_is_no_longer_named() throws Exception {
+    void a_freeze_that_ends_behind_the_dialog_is_said_to_have_ended() throws Exception {
         browser.value(
                 """
                         window.fetch = async (to, how) => how.cache ? new Response('<p data-post="/approve">') : new Promise(() => window.approved ||= how.body);
@@ -259,7 +259,7 @@ class RollOutDialogTest {
                         yes.click()""");
         browser.value(CONFIRM);
         browser.await(
-                "ask.innerText.includes('no longer applies') && !ask.innerText.includes('Frozen') && !window.approved");
+                "document.querySelector('#ask-what').textContent === 'This no longer holds: “Frozen.”' && !window.approved");
         browser.value(CONFIRM);
         browser.await("window.approved");
     }
