@@ -73,7 +73,8 @@ class RepeatedRollbackStoryTest {
         town.confirm(AP);
         var abort = new Command.AbortRollout(id, "harm");
         town.does(OPERATOR, abort);
-        assertThat(town.refused(OPERATOR, abort).detail()).contains("To take its version back")
+        assertThat(town.refused(OPERATOR, abort).detail()).doesNotContain("To take its version back")
+                .contains("Only if it does harm there: althing rollback digits v2 --regions us-east")
                 .endsWith("Not confirmed yet by ap-south");
     }
 
@@ -84,7 +85,25 @@ class RepeatedRollbackStoryTest {
         town.promote(id, AP);
 
         assertThat(town.refused(OPERATOR, new Command.AbortRollout(id, "harm")).detail())
-                .contains("only this rollout: althing rollback digits v2 --regions ap-south --reason TEXT");
+                .contains("version back: althing rollback digits v2 --regions ap-south --reason TEXT",
+                        "also served in us-east");
+    }
+
+    @Test
+    void a_late_abort_of_a_rollout_in_all_regions_names_the_rollback_that_quarantines() {
+        assertThat(town.refused(OPERATOR, new Command.AbortRollout(town.live(V2), "harm")).detail())
+                .endsWith("version back: althing rollback digits v2 --reason TEXT");
+    }
+
+    @Test
+    void a_late_abort_of_a_first_version_names_no_stop_while_the_next_is_monitored() {
+        Town monitored = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)),
+                global -> global);
+        RolloutId first = Rollout.current(monitored.state()).findFirst().orElseThrow().id();
+        monitored.live(V2);
+
+        assertThat(monitored.refused(OPERATOR, new Command.AbortRollout(first, "harm")).detail())
+                .endsWith("althing rollback digits v1 --reason TEXT");
     }
 
     @Test

@@ -82,6 +82,12 @@ final class EmergencyRollback {
                 .orElseGet(() -> takenBack(context, command, version, reach));
     }
 
+    /** The regions that a rollback of the version could not move. */
+    static List<Region> stuck(RegistryState state, ModelName model, VersionId version) {
+        var command = new Command.RollbackModel(model, Optional.of(version), Optional.empty(), List.of(), "");
+        return Reach.regions(reach(state, command, version).stuck());
+    }
+
     private static Reach reach(RegistryState state, Command.RollbackModel command, VersionId version) {
         List<ServingTarget> serving = in(served(state, command.model()), command.regions()).stream()
                 .filter(t -> t.names(version)).toList();

@@ -14,7 +14,6 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
-import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -54,36 +53,13 @@ final class Rollbacks {
                             "rollout " + rollout.id() + " has ended: it is " + rollout.state()
                                     + (context.follows(FeatureLevel.RULES) && !served(context.state(), rollout)
                                             ? ", and no region is to serve its version" + unconfirmed(context, rollout)
-                                            : wayBack(context, rollout)
+                                            : LateAbort.advice(context, rollout)
                                                     + unconfirmedElsewhere(context, rollout))
                                     + Succession.awaiting(context.state(), rollout.model(), rollout.version())
                                             .filter(next -> context.follows(FeatureLevel.SERVED_BEFORE))
                                             .map(next -> brings(context.state(), next)).orElse(""));
             };
         });
-    }
-
-    /** How to take back the version of a rollout that has ended. Other regions may have it from other rollouts. */
-    private static String wayBack(DecisionContext context, Rollout rollout) {
-        RegistryState state = context.state();
-        String everywhere = command(rollout.model(), rollout.version());
-        if (!context.follows(FeatureLevel.NEWEST_AS_WAY_BACK)) {
-            return ". To take its version back: " + everywhere;
-        }
-        List<Region> serving = state.all(Table.TARGETS, rollout.model() + "/").stream()
-                .filter(t -> t.names(rollout.version())).map(ServingTarget::region).toList();
-        List<Region> brought = parts(state, rollout).stream()
-                .filter(p -> p.full() && !p.previous().equals(Optional.of(rollout.version())))
-                .map(RegionRollout::region).filter(serving::contains).toList();
-        if (!brought.isEmpty() && Segment.heldBy(state, rollout.model()).isEmpty()
-                && brought.stream().allMatch(r -> WayBack.keeps(state, rollout.model(), r, rollout.version()))) {
-            return ". " + keeping(state, rollout, brought);
-        }
-        return (brought.isEmpty() || brought.size() == serving.size()
-                ? ""
-                : ". To undo only this rollout: " + everywhere.replace(" --reason",
-                        " --regions " + RolloutEnd.names(brought).replace(" ", "") + " --reason"))
-                + ". To take its version back everywhere and quarantine it: " + everywhere;
     }
 
     private static String unconfirmed(DecisionContext context, Rollout rollout) {
