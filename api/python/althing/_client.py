@@ -152,6 +152,7 @@ class Client:
         start = time.monotonic()
         end = start + timeout
         name = f"{version.model} {version.version}"
+        path = f"/v1/models/{_segment(version.model)}/versions/{_segment(version.version)}"
         trouble = ""
         next_upload, pause = 0.0, 1.0
         doubt_after = _DOUBT_SECONDS
@@ -166,7 +167,7 @@ class Client:
                 )
             _pause(start)
             try:
-                version, trouble = self.version(version.model, version.version), ""
+                version, trouble = version_of(self._api.get(path, patient=time.monotonic() < end)), ""
             except Unavailable:
                 trouble = ", when a region last answered"
             except (Refused, InvalidInput) as error:

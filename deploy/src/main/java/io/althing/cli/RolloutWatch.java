@@ -214,7 +214,8 @@ final class RolloutWatch {
             try {
                 return read.get();
             } catch (ApiProblemException e) {
-                if (e.pause().isEmpty() || repeats == REPEATS_OF_READ || (shown && !outage.outlasts(e))) {
+                if (e.pause().isEmpty() || repeats == REPEATS_OF_READ
+                        || ((shown || justRequested) && !outage.outlasts(e))) {
                     throw e;
                 }
                 backOff(e);
@@ -224,6 +225,9 @@ final class RolloutWatch {
 
     private void backOff(UserError error) {
         rateLimit.met(error);
+        if (!(shown || justRequested)) {
+            cluster.progress(error.text() + "; trying again in " + rateLimit.due().toSeconds() + " s");
+        }
         pause(rateLimit.due().isZero() ? betweenReads.dividedBy(TRIES_BETWEEN_READS) : rateLimit.due());
     }
 
