@@ -171,9 +171,10 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     public String withoutQuarantine(ModelName model, VersionId version) {
         String effect = effects.getOrDefault(Optional.of(version), Preview.REFUSED);
         return "A quarantine needs the role operator in all regions." + (allowed && !effect.startsWith(Preview.REFUSED)
-                ? " A rollback of " + version + " in your regions keeps them from returning to it." + effect
-                        + " To do that: althing rollback " + model + " " + version + " --regions " + names(",")
-                        + " --reason TEXT"
+                ? " To keep your regions from returning to " + version + ": althing rollback " + model + " " + version
+                        + " --regions " + names(",") + " --reason TEXT. That closes a way back"
+                        + (served.isEmpty() ? "." : ", and does not roll back what is served (" + servedNames() + ").")
+                        + effect
                 : "");
     }
 

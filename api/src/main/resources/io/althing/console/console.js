@@ -190,6 +190,7 @@ let pressed;
 let pressedBy;
 let sent = {};
 let shownEnds;
+let endsInDialog;
 // the page as the node last made it for the open dialog, behind which the shown one stands still
 let lastPage;
 
@@ -238,7 +239,7 @@ function ask(button, reason = '') {
   words.required = 'required' in button.dataset;
   offerRegions(button.dataset);
   offerVersions(button.dataset);
-  shownEnds = button.dataset.ends?.trim() ?? '';
+  shownEnds = endsInDialog = button.dataset.ends?.trim() ?? '';
   dialog.querySelector('#ask-subject').textContent = subjectOf(button.dataset);
   warnInDialog();
   dialog.showModal();
@@ -377,10 +378,10 @@ async function unseenEnd({dataset: {post}}, body) {
   const button = page.querySelector(`[data-post="${post}"]`)?.dataset;
   const ends = button?.ends?.trim() ?? '';
   if (!button || sent !== request || ends === shownEnds) return undefined;
-  const gone = shownEnds.split(/(?<=\.) /).filter(sentence => !ends.includes(sentence)).join(' ');
-  what.textContent = what.textContent.replace(/This no longer holds: “.*?”/gs, '').replace(shownEnds, '');
+  what.textContent = what.textContent.replace(endsInDialog, '');
+  endsInDialog = ends.includes(shownEnds) ? ends : `A warning has changed. It was: “${shownEnds}” ${ends ? `It is now: ${ends}` : 'It is no longer given.'}`;
   shownEnds = ends;
-  return `${gone && `This no longer holds: “${gone}”`} ${ends}`.trim();
+  return endsInDialog;
 }
 
 // An abort may be urgent, so it asks again only if the page now says that a region would be left with nothing or a bad version, or that a rollback has begun.
@@ -459,7 +460,7 @@ async function send() {
   const unsure = emergency && (!silence.hidden || content.querySelector('#cut-off .band'));
   const version = emergency && named(dialog.querySelector('#ask-what').textContent);
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
-  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value}});
+  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value.trim()}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {...sent, body, key: newKey()};
   const [request, button] = [sent, pressed];

@@ -259,7 +259,7 @@ class RollOutDialogTest {
                         yes.click()""");
         browser.value(CONFIRM);
         browser.await(
-                "document.querySelector('#ask-what').textContent === 'This no longer holds: “Frozen.”' && !window.approved");
+                "document.querySelector('#ask-what').textContent.endsWith('“Frozen.” It is no longer given.') && !window.approved");
         browser.value(CONFIRM);
         browser.await("window.approved");
     }
