@@ -173,7 +173,10 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         return "A quarantine needs the role operator in all regions." + (allowed && !effect.startsWith(Preview.REFUSED)
                 ? " To keep your regions from returning to " + version + ": althing rollback " + model + " " + version
                         + " --regions " + names(",") + " --reason TEXT. That closes a way back"
-                        + (served.isEmpty() ? "." : ", and does not roll back what is served (" + servedNames() + ").")
+                        + (served.isEmpty()
+                                ? "."
+                                : ", and does not roll back what " + model + " serves (" + servedNames() + ").")
+                        + (segments ? ofSegments() : "")
                         + effect
                 : "");
     }

@@ -379,7 +379,7 @@ async function unseenEnd({dataset: {post}}, body) {
   const ends = button?.ends?.trim() ?? '';
   if (!button || sent !== request || ends === shownEnds) return undefined;
   what.textContent = what.textContent.replace(endsInDialog, '');
-  endsInDialog = ends.includes(shownEnds) ? ends : `A warning has changed. It was: “${shownEnds}” ${ends ? `It is now: ${ends}` : 'It is no longer given.'}`;
+  endsInDialog = !shownEnds ? ends : `A warning has changed. It was: “${shownEnds}” ${ends ? `It is now: ${ends}` : 'It is no longer given.'}`;
   shownEnds = ends;
   return endsInDialog;
 }

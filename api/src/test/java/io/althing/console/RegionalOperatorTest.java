@@ -25,7 +25,7 @@ class RegionalOperatorTest {
         RolloutId id = town.live(Town.V2);
         town.live(Town.V3);
         assertThat(notes(id)).contains("althing rollback digits v2 --regions eu-west --reason TEXT",
-                "does not roll back what is served (v3)", "A rollback of v3 would now return to v2");
+                "does not roll back what digits serves (v3)", "A rollback of v3 would now return to v2");
 
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2), Town.EU));
         assertThat(notes(id)).contains("A quarantine needs").doesNotContain("althing rollback");

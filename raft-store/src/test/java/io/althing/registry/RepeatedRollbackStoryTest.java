@@ -74,7 +74,8 @@ class RepeatedRollbackStoryTest {
         var abort = new Command.AbortRollout(id, "harm");
         town.does(OPERATOR, abort);
         assertThat(town.refused(OPERATOR, abort).detail()).doesNotContain("To take its version back")
-                .contains("Only if it does harm there: althing rollback digits v2 --regions us-east")
+                .contains(
+                        "unless it does harm there. To roll it back there: althing rollback digits v2 --regions us-east")
                 .endsWith("Not confirmed yet by ap-south");
     }
 
@@ -96,6 +97,17 @@ class RepeatedRollbackStoryTest {
     }
 
     @Test
+    void a_late_abort_in_the_only_region_that_serves_the_model_names_that_rollback_too() {
+        town.does(OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.EU, US), "not needed"));
+        town.confirmAll();
+        RolloutId id = town.rollout(V2, AP);
+        town.promote(id, AP);
+
+        assertThat(town.refused(OPERATOR, new Command.AbortRollout(id, "harm")).detail())
+                .endsWith("version back: althing rollback digits v2 --reason TEXT");
+    }
+
+    @Test
     void a_late_abort_of_a_first_version_names_no_stop_while_the_next_is_monitored() {
         Town monitored = Town.serving(policy -> policy.with(new RegionPolicy.Monitoring(200, 86_400_000)),
                 global -> global);
@@ -111,7 +123,7 @@ class RepeatedRollbackStoryTest {
         RolloutId id = Rollout.current(town.state()).findFirst().orElseThrow().id();
 
         assertThat(town.refused(OPERATOR, new Command.AbortRollout(id, "harm")).detail())
-                .contains("althing model stop digits --regions ap-south,eu-west,us-east")
+                .contains("To serve nothing: althing model stop digits --regions ap-south,eu-west,us-east")
                 .doesNotContain("althing rollback");
     }
 

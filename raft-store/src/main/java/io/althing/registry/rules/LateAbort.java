@@ -26,28 +26,37 @@ final class LateAbort {
                 .filter(part -> part.full() && !part.previous().equals(Optional.of(rollout.version())))
                 .map(RegionRollout::region).filter(serving::contains).toList();
         List<Region> others = serving.stream().filter(region -> !own.contains(region)).toList();
-        return (own.isEmpty() ? "" : ". To take its version back: " + remedies(state, rollout, own))
+        List<Region> stuck = EmergencyRollback.stuck(state, rollout.model(), rollout.version());
+        String ofOthers = remedies(context, rollout, others, stuck, "To roll it back there", "To serve nothing there");
+        return remedies(context, rollout, own, stuck, "To take its version back", "To serve nothing")
                 + (others.isEmpty()
                         ? ""
                         : ". " + rollout.version() + " is " + (own.isEmpty() ? "still" : "also") + " served in "
-                                + RolloutEnd.names(others) + ". Only if it does harm there: "
-                                + remedies(state, rollout, others));
+                                + RolloutEnd.names(others) + "; leave it unless it does harm there" + ofOthers);
     }
 
     /** The rollback for the regions that have a way back, and the stop for the others. */
-    private static String remedies(RegistryState state, Rollout rollout, List<Region> regions) {
-        List<Region> stuck = EmergencyRollback.stuck(state, rollout.model(), rollout.version()).stream()
-                .filter(regions::contains).toList();
+    private static String remedies(DecisionContext context, Rollout rollout, List<Region> regions, List<Region> stuck,
+            String toRollBack, String toStop) {
         List<Region> back = regions.stream().filter(region -> !stuck.contains(region)).toList();
-        String rollback = back.containsAll(Regions.all(state))
+        List<Region> stop = regions.stream().filter(stuck::contains).toList();
+        return (back.isEmpty() ? "" : ". " + toRollBack + ": " + rollback(context, rollout, back))
+                + (stop.isEmpty()
+                        ? ""
+                        : ". There is no way back in " + RolloutEnd.names(stop) + ". " + toStop + ": "
+                                + StopServing.command(rollout.model(), stop));
+    }
+
+    /** Only a rollback without regions quarantines the version, and it needs the role in all of them. */
+    private static String rollback(DecisionContext context, Rollout rollout, List<Region> regions) {
+        boolean everywhere = context.actor().limits().stream().allMatch(limits -> limits.regions().isEmpty())
+                && context.state().all(Table.TARGETS, rollout.model() + "/").stream()
+                        .filter(target -> target.stable().isPresent())
+                        .allMatch(target -> regions.contains(target.region()));
+        return everywhere
                 ? Rollbacks.command(rollout.model(), rollout.version())
                 : "althing rollback " + rollout.model() + " " + rollout.version() + " --regions "
-                        + back.stream().map(Region::value).collect(Collectors.joining(",")) + " --reason TEXT";
-        String stop = "there is no way back in " + RolloutEnd.names(stuck) + "; to serve nothing there: "
-                + StopServing.command(rollout.model(), stuck);
-        if (stuck.isEmpty()) {
-            return rollback;
-        }
-        return back.isEmpty() ? stop : rollback + ", but " + stop;
+                        + regions.stream().map(Region::value).collect(Collectors.joining(","))
+                        + " --reason TEXT. That quarantines nothing";
     }
 }
