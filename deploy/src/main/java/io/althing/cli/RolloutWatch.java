@@ -199,10 +199,6 @@ final class RolloutWatch {
         if (!(shown || justRequested) || !outage.outlasts(error)) {
             throw error;
         }
-        if (!shown && !named) {
-            named = true;
-            cluster.progress("the rollout is requested; to follow it later: althing rollout watch " + rollout);
-        }
         emptyStreams = 0;
         confirmBy = OptionalLong.empty();
         backOff(error);
@@ -224,6 +220,10 @@ final class RolloutWatch {
     }
 
     private void backOff(UserError error) {
+        if (justRequested && !shown && !named) {
+            named = true;
+            cluster.progress("the rollout is requested; to follow it later: althing rollout watch " + rollout);
+        }
         rateLimit.met(error);
         if (!(shown || justRequested)) {
             cluster.progress(error.text() + "; trying again in " + rateLimit.due().toSeconds() + " s");
@@ -267,11 +267,12 @@ final class RolloutWatch {
             Optional<CompletableFuture<Void>> toConfirm) {
         try {
             Optional<ApiResponse> now = Optional.empty();
+            var limit = new RatePause(betweenReads.dividedBy(TRIES_BETWEEN_READS));
             while (now.stream().allMatch(
                     read -> read.region().equals(events.region()) && position(read.json()).equals(position(atStart))
                             && toConfirm.filter(timer -> timer.isCancelled() || events.isNone()).isEmpty())) {
-                Thread.sleep(betweenReads);
-                now = readAgain(client);
+                Thread.sleep(limit.due().compareTo(betweenReads) > 0 ? limit.due() : betweenReads);
+                now = readAgain(client, limit);
                 if (now.isEmpty() && !Thread.currentThread().isInterrupted()) {
                     toConfirm.ifPresent(timer -> timer.cancel(false));
                     confirmBy = OptionalLong.empty();
@@ -299,13 +300,15 @@ final class RolloutWatch {
                 whole.path("parts").findValuesAsText("phase"));
     }
 
-    private Optional<ApiResponse> readAgain(ApiClient client) {
+    private Optional<ApiResponse> readAgain(ApiClient client, RatePause limit) {
         try {
             ApiResponse now = read(client);
+            limit.over();
             outage.answered(now.region());
             waits.begun(now.json(), shownState).forEach(output::waiting);
             return Optional.of(now);
         } catch (UserError none) {
+            limit.met(none);
             return Optional.empty();
         }
     }

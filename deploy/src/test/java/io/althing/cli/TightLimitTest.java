@@ -88,6 +88,17 @@ class TightLimitTest {
     }
 
     @Test
+    void a_rollout_that_was_just_requested_is_named_before_the_first_wait() {
+        us.answer("POST /v1/rollouts", 201, "{\"id\": \"" + ExitCodesTest.ID + "\"}")
+                .answer("GET /v1/events?tags=false", 200, "");
+        afterOneRefusal("GET /v1/rollouts/" + ExitCodesTest.ID, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+
+        run("rollout", "start", "m", "v2", "--watch");
+
+        assertThat(said.toString()).contains("to follow it later: althing rollout watch " + ExitCodesTest.ID);
+    }
+
+    @Test
     void a_watch_repeats_only_the_refused_read() {
         us.answer("GET /v1/events?tags=false", 200, "").answer("GET /v1/rollouts/" + ExitCodesTest.ID, 200,
                 "{\"rollout\": {\"model\": \"m\", \"state\": \"succeeded\"}}");
