@@ -136,7 +136,8 @@ final class FreezeCommand implements Callable<Integer> {
                 + joined(" in ", freeze.path("regions"), "") + joined(", except ", freeze.path("except"), "")
                 + ", until "
                 + FreezeEnd.written(Instant.parse(Views.text(freeze, "until")).atZone(ZoneId.systemDefault()))
-                + ", by " + Views.text(freeze, "by") + ": " + Views.text(freeze, "reason");
+                + ", by " + Views.text(freeze, "by") + ": "
+                + Views.text(freeze, "reason").replaceAll("\\s*\\R\\s*", " ");
     }
 
     private static String joined(String before, JsonNode names, String none) {

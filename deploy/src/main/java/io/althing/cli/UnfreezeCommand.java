@@ -64,7 +64,8 @@ final class UnfreezeCommand implements Callable<Integer> {
         ObjectNode body = JsonNodes.object().put("reason", reason);
         names.forEach(body.withArray("models")::add);
         JsonNode left = lift(client, id.get(), body);
-        unnamed.ifPresent(found -> cluster.progress("this was " + FreezeCommand.line(found)));
+        unnamed.filter(found -> !left.path("items").findValuesAsText("id").contains(id.get()))
+                .ifPresent(found -> cluster.progress("this was " + FreezeCommand.line(found)));
         before.forEach(shown -> RolloutWarnings.ofWaiver(cluster, shown));
         if (rollouts.isEmpty()) {
             cluster.progress((names.isEmpty() ? "the" : "these models'")
@@ -99,6 +100,11 @@ final class UnfreezeCommand implements Callable<Integer> {
         cluster.progress("this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
                 + Views.text(rollout, "version") + "; to take it back in all its regions: "
                 + RolloutWarnings.wayBack(rollout));
+        if (Views.text(rollout, "state").equals("paused")) {
+            cluster.progress(
+                    "warning: that rollout stays paused; for the reason and how to go on: althing rollout show "
+                            + Views.text(rollout, "id"));
+        }
         RolloutWarnings.ofWaits(cluster, client, rollout);
     }
 

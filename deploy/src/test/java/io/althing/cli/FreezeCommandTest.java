@@ -201,6 +201,18 @@ class FreezeCommandTest {
     }
 
     @Test
+    void a_lift_for_one_model_claims_no_end_of_the_freeze_nor_of_a_pause() {
+        String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"state\": \"paused\", \"scope\": [\"eu\"]}";
+        String freezes = list(FREEZE.replace("sale", "big\\nsale"));
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, freezes)
+                .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200, list(rollout))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, freezes);
+
+        assertThat(run("unfreeze", "--models=iris")).isZero();
+        assertThat(told.toString()).contains("stays paused", "big sale").doesNotContain("this was");
+    }
+
+    @Test
     void a_wait_for_room_is_told_although_it_begins_only_with_another_rollouts_first_step() {
         String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"state\": \"running\", \"scope\": [\"eu\"]}";
         String read = "GET /v1/rollouts/R1";
