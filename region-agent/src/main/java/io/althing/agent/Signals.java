@@ -192,15 +192,7 @@ final class Signals {
     static boolean diluted(AgentStatus.Metric metric) {
         return metric.failed() && metric.rule().kind() != MetricRule.Kind.QUANTILE
                 && !estimatedBeyond(metric, allowed(metric))
-                && (metric.rule().slo().isEmpty() || (estimatedBeyond(metric, 0) && !missesSlo(metric)));
-    }
-
-    /** Whether the canary's totals are worse than the {@code slo}, which then explains a failure. */
-    private static boolean missesSlo(AgentStatus.Metric metric) {
-        MetricRule rule = metric.rule();
-        double level = Level.of(AnalysisSettings.metric(rule).kind(), metric.counts().canary()).orElse(Double.NaN);
-        double value = rule.kind() == MetricRule.Kind.RATE && rule.bad() == MetricRule.Bad.DECREASE ? 1 - level : level;
-        return rule.slo().filter(slo -> loss(rule, value - slo.doubleValue()) > 0).isPresent();
+                && (metric.rule().slo().isEmpty() || estimatedBeyond(metric, 0));
     }
 
     private static boolean beyond(AgentStatus.Metric metric, double loss) {
