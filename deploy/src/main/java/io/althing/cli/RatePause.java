@@ -18,6 +18,11 @@ final class RatePause {
         this.first = first;
     }
 
+    /** Whether the error is surely a rate limit's; a 503 may also be an outage. */
+    static boolean isLimit(UserError error) {
+        return error instanceof ApiProblemException said && said.pause().isPresent() && !said.problem().unavailable();
+    }
+
     void met(UserError error) {
         if (error instanceof ApiProblemException said && said.pause().isPresent()) {
             long unit = first.toNanos();

@@ -200,8 +200,15 @@ final class RolloutWatch {
             throw error;
         }
         emptyStreams = 0;
-        confirmBy = OptionalLong.empty();
+        afterFailedRead(error);
         backOff(error);
+    }
+
+    /** The time to confirm begins anew after an outage, but regions can confirm while a rate limit refuses this watch. */
+    private void afterFailedRead(UserError error) {
+        if (!RatePause.isLimit(error)) {
+            confirmBy = OptionalLong.empty();
+        }
     }
 
     /** Repeats a read that a rate limit refuses. If all requests began anew, a tight limit would refuse the same one each time. */
@@ -261,7 +268,7 @@ final class RolloutWatch {
 
     /**
      * A region without a quorum keeps its stream open, but has no events. It shows when another region answers a read in its place. Behind a load
-     * balancer it does not show, so the stream is also opened anew once the rollout has moved on. The time to confirm begins anew after an outage.
+     * balancer it does not show, so the stream is also opened anew once the rollout has moved on.
      */
     private void closeIfCutOff(ApiClient client, EventStream events, JsonNode atStart,
             Optional<CompletableFuture<Void>> toConfirm) {
@@ -275,7 +282,6 @@ final class RolloutWatch {
                 now = readAgain(client, limit);
                 if (now.isEmpty() && !Thread.currentThread().isInterrupted()) {
                     toConfirm.ifPresent(timer -> timer.cancel(false));
-                    confirmBy = OptionalLong.empty();
                     if (events.isNone()) {
                         events.close();
                         return;
@@ -309,6 +315,9 @@ final class RolloutWatch {
             return Optional.of(now);
         } catch (UserError none) {
             limit.met(none);
+            if (!Thread.currentThread().isInterrupted()) {
+                afterFailedRead(none);
+            }
             return Optional.empty();
         }
     }

@@ -35,10 +35,11 @@ final class WatchOutage {
         }
         if (lostAt.isEmpty()) {
             told.set(true);
+            String silent = oneRegion ? "the region of --via gives no answer" : "no region answers";
             progress.accept(noQuorum
                     ? (oneRegion ? "the region of --via has no quorum" : "no region has a quorum")
                             + " now; still watching"
-                    : (oneRegion ? "the region of --via gives no answer" : "no region answers")
+                    : (RatePause.isLimit(error) ? "a rate limit or an overload refuses the reads" : silent)
                             + " now; trying again for " + patience.toSeconds() + " s");
         }
         if (lostAt.isEmpty() || noQuorum) {

@@ -95,7 +95,8 @@ class TightLimitTest {
 
         run("rollout", "start", "m", "v2", "--watch");
 
-        assertThat(said.toString()).contains("to follow it later: althing rollout watch " + ExitCodesTest.ID);
+        assertThat(said.toString()).contains("to follow it later: althing rollout watch " + ExitCodesTest.ID,
+                "a rate limit");
     }
 
     @Test
