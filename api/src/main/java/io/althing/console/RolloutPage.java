@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @param waivable the regions that a person can let go on without a result of their analysis
  * @param onAbort what an abort by the reader would change
  * @param refusal why the reader's approval would be refused
- * @param onStart the regions that do not serve the model, the freezes, and what its beginning would end of the rollout before
+ * @param onStart the regions that get no canary, the freezes, and what its beginning would end of the rollout before
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<RegionButton> exits, Reach reach,
         Journey journey, boolean approvable,
