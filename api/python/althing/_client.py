@@ -242,12 +242,14 @@ class Client:
         start = answered = time.monotonic()
         told: list[str] = []
         unconfirmed: dict[str, float] = {}
+        shown = [str(rollout)]
         confirm_by = math.inf
         while True:
             outage = None
             try:
                 rollout = self.rollout(rollout)
-                told = _watch.tell(progress, _watch.lines(rollout, unconfirmed, time.monotonic()), told)
+                shown = _watch.lines(rollout, unconfirmed, time.monotonic())
+                told = _watch.tell(progress, shown, told)
                 behind: list[str] = []
                 if _watch.has_succeeded(self._api, rollout, until_monitored, behind.append):
                     return rollout
@@ -264,7 +266,7 @@ class Client:
                 confirm_by = math.inf
                 told = _watch.tell(progress, ["no region answers with a quorum now; still watching"], told)
             if timeout is not None and time.monotonic() - start >= timeout:
-                raise _watch.timed_out(rollout, timeout, outage) from outage
+                raise _watch.timed_out(rollout, "\n".join(shown), timeout, outage) from outage
             _pause(start)
 
     def rollback(

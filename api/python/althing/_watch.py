@@ -32,17 +32,17 @@ def tell(progress: Callable[[str], object] | None, lines: list[str], told: list[
     return gists
 
 
-def timed_out(rollout: Rollout | str, seconds: float, outage: Exception | None) -> Exception:
+def timed_out(rollout: Rollout | str, shown: str, seconds: float, outage: Exception | None) -> Exception:
     """A rollout cannot wholly succeed any more once a region has left it."""
     if isinstance(rollout, Rollout) and any(part.phase == "rolled-back" for part in rollout.regions.values()):
         return RolloutFailed(
             f"a region has rolled back or left the rollout, which has not ended after {seconds:g} s;"
-            f" `althing rollout show {rollout.id}` shows whether others go on\n{rollout}",
+            f" `althing rollout show {rollout.id}` shows whether others go on\n{shown}",
             rollout,
         )
     if outage is not None:
-        return TimedOut(f"the rollout's result is unknown after {seconds:g} s; watch it again once a region answers: {outage}\n{rollout}")
-    return TimedOut(f"the rollout has no confirmed result after {seconds:g} s and goes on; watch it again\n{rollout}")
+        return TimedOut(f"the rollout's result is unknown after {seconds:g} s; watch it again once a region answers: {outage}\n{shown}")
+    return TimedOut(f"the rollout has no confirmed result after {seconds:g} s and goes on; watch it again\n{shown}")
 
 
 def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Callable[[str], object]) -> bool:

@@ -2,6 +2,7 @@
 
 import array
 import contextlib
+import copy
 import io
 import json
 import os
@@ -407,6 +408,17 @@ class ClientTest(unittest.TestCase):
         detail = "us has not confirmed yet; if its agent stays away, that delays the end: althing region absent us --reason TEXT"
         rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
         self.assertEqual("  us: rolled-back (us has not confirmed yet; harm)", _watch.lines(rollout, seen, 16)[-1])
+
+    def test_a_timeout_in_a_short_wait_for_a_confirmation_advises_nothing(self):
+        head = {"id": "R", "model": "pay", "version": "v2", "state": "running", "why": ""}
+        part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
+        detail = "us has not confirmed yet; if its agent stays away, go on without us: althing rollback pay v2"
+        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
+        client = copy.copy(self.client)
+        client.rollout = lambda _: rollout
+        with self.assertRaises(althing.TimedOut) as raised:
+            client.watch("R", timeout=0, progress=None)
+        self.assertTrue(str(raised.exception).endswith("us: canary at 5 % (us has not confirmed yet)"), raised.exception)
 
     def test_a_large_file_is_sent_to_a_node_once(self):
         file = _files.File("weights", "other", os.urandom(1 << 20))
