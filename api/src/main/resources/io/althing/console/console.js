@@ -379,7 +379,9 @@ async function unseenEnd({dataset: {post}}, body) {
   const ends = button?.ends?.trim() ?? '';
   if (!button || sent !== request || ends === shownEnds) return undefined;
   what.textContent = what.textContent.replace(endsInDialog, '');
-  endsInDialog = !shownEnds ? ends : `A warning has changed. It was: “${shownEnds}” ${ends ? `It is now: ${ends}` : 'It is no longer given.'}`;
+  const added = ends.includes(shownEnds) && ends.replace(shownEnds, '').trim();
+  endsInDialog = !shownEnds ? ends : added ? `${shownEnds} Also, by now: ${added}`
+    : `A warning has changed. It was: “${shownEnds}” ${ends ? `It is now: ${ends}` : 'It is no longer given.'}`;
   shownEnds = ends;
   return endsInDialog;
 }

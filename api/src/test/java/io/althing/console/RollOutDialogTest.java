@@ -265,6 +265,18 @@ class RollOutDialogTest {
     }
 
     @Test
+    void a_second_freeze_behind_the_dialog_is_added_to_the_first() throws Exception {
+        browser.value(
+                """
+                        window.fetch = async () => new Response('<p data-post="/approve" data-ends="Second. First. ">');
+                        ask.close();
+                        content.insertAdjacentHTML('beforeend', `<button id="yes" data-post="/approve" data-body='{"meaning":"approve"}' data-what="First." data-ends="First. ">`);
+                        yes.click()""");
+        browser.value(CONFIRM);
+        browser.await("document.querySelector('#ask-what').textContent === 'First. Also, by now: Second.'");
+    }
+
+    @Test
     void an_approval_asks_once_more_if_the_node_says_nothing_of_freezes() throws Exception {
         browser.value(
                 """
