@@ -6,7 +6,7 @@
 !{var columns = page.columns();}
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1><a href="/console/models/${model}">${model}</a> ${String.join(" and ", columns.stream().map(column -> column.name()).toList())}@if(page.parent().entry().title().isPresent()) <small>${page.parent().entry().title().get()}</small>@endif</h1>
-@if(columns.size() == 1)@template.console.edits(address = "/console/models/" + model + "/versions/" + columns.getFirst().name())@endif</div>
+@if(page.own())@template.console.edits(address = "/console/models/" + model + "/versions/" + columns.getFirst().name())@endif</div>
 @template.console.namesake(page = page.parent())
 @for(var column : columns)@if(column.namesake().isPresent())
 <p class="note">Another version had the name ${column.name()} before, and older links and entries may mean that one. <a href="${column.namesake().get().address()}">${column.namesake().get().words()}</a>.</p>

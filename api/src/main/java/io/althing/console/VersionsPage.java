@@ -61,6 +61,12 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
         return parent.model().name();
     }
 
+    /** Whether this is one version's own page, and not a comparison whose other version is missing. */
+    public boolean own() {
+        return columns.size() == 1
+                && (fault.isEmpty() || choice.filter(asked -> asked.a().equals(asked.b())).isPresent());
+    }
+
     /**
      * A version.
      *

@@ -114,7 +114,8 @@ class VersionsPageTest {
     @Test
     void a_name_that_is_no_version_is_said_beside_the_form() {
         assertThat(page("/console/models/digits/compare?a=v1&b=v%2F9")).contains("digits has no version v/9.",
-                ">Compare<");
+                ">Compare<").doesNotContain("/versions/v1/delete");
+        assertThat(page("/console/models/digits/versions/v1")).contains("/versions/v1/delete");
     }
 
     @Test
