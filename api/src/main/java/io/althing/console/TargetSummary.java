@@ -145,7 +145,7 @@ record TargetSummary(RegistryState state, ServingTarget target, PastRollouts pas
                 .map(fault -> stop + "cannot serve " + fault.version() + ": " + fault.why())
                 .orElse(target.confirmed() ? "" : "not confirmed yet");
         return new Serving(target.model().value(), target.stable().map(VersionId::value).orElse("nothing"),
-                target.canary().map(canary -> canary.version() + " " + CanaryWords.share(state, target)).orElse(""),
+                target.canary().map(canary -> canary.version() + " · " + CanaryWords.share(state, target)).orElse(""),
                 target.canary().map(CanaryShare::live).orElse(0), trouble);
     }
 

@@ -381,7 +381,7 @@ class RolloutPageTest {
         assertThat(inAp(town, before).waits()).isEqualTo("v3 has 5 % to 95 % of the users now");
         assertThat(inAp(town, rollout).share()).isZero();
         assertThat(Overview.of(town.state(), Optional.empty(), FRAME, new PastRollouts()).lanes().getFirst().serving())
-                .extracting(Overview.Serving::canary).containsExactly("v3 5 % to 95 %");
+                .extracting(Overview.Serving::canary).containsExactly("v3 · 5 % to 95 %");
         assertThat(ModelPage.of(town.state(), Town.DIGITS, FRAME).orElseThrow().where(Town.V3))
                 .containsExactly("ap-south (5 % to 95 %)");
 
