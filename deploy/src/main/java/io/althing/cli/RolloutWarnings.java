@@ -39,7 +39,7 @@ final class RolloutWarnings {
                     .valueStream()
                     .filter(wait -> Set.of("frozen", "window", "failing", "too-many-rollouts")
                             .contains(Views.text(wait, "rule")))
-                    .map(wait -> "warning: " + Views.text(wait, "detail"))
+                    .map(wait -> "warning: " + Views.text(wait, "detail").replaceAll("\\s*\\R\\s*", " "))
                     .distinct().forEach(cluster::progress);
         } catch (UserError unanswered) {
             cluster.progress(unread("what the rollout waits for", Views.text(rollout, "id")));
