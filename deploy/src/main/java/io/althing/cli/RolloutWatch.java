@@ -279,14 +279,22 @@ final class RolloutWatch {
                     read -> read.region().equals(events.region()) && position(read.json()).equals(position(atStart))
                             && toConfirm.filter(timer -> timer.isCancelled() || events.isNone()).isEmpty())) {
                 Thread.sleep(limit.due().compareTo(betweenReads) > 0 ? limit.due() : betweenReads);
-                now = readAgain(client, limit);
-                if (now.isEmpty() && !Thread.currentThread().isInterrupted()) {
+                try {
+                    now = Optional.of(readAgain(client));
+                    limit.over();
+                } catch (UserError none) {
+                    if (Thread.currentThread().isInterrupted()) {
+                        return;
+                    }
+                    limit.met(none);
+                    afterFailedRead(none);
                     toConfirm.ifPresent(timer -> timer.cancel(false));
-                    if (events.isNone()) {
+                    now = Optional.empty();
+                    if (events.isNone() || !outage.outlastsBesideOpenStream(none)) {
+                        renewed = true;
                         events.close();
                         return;
                     }
-                    outage.besideOpenStream();
                 }
             }
             if (!now.orElseThrow().region().equals(events.region())) {
@@ -306,20 +314,12 @@ final class RolloutWatch {
                 whole.path("parts").findValuesAsText("phase"));
     }
 
-    private Optional<ApiResponse> readAgain(ApiClient client, RatePause limit) {
-        try {
-            ApiResponse now = read(client);
-            limit.over();
-            outage.answered(now.region());
-            waits.begun(now.json(), shownState).forEach(output::waiting);
-            return Optional.of(now);
-        } catch (UserError none) {
-            limit.met(none);
-            if (!Thread.currentThread().isInterrupted()) {
-                afterFailedRead(none);
-            }
-            return Optional.empty();
-        }
+    private ApiResponse readAgain(ApiClient client) {
+        ApiResponse now = read(client);
+        outage.over();
+        outage.answered(now.region());
+        waits.begun(now.json(), shownState).forEach(output::waiting);
+        return now;
     }
 
     /** Prints the events that have led to the state. The outcome is known, so streams that keep failing are given up. */

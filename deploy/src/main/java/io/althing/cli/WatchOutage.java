@@ -16,7 +16,7 @@ final class WatchOutage {
     /** Whether the last word on the cluster was that it does not answer. A second thread reads beside the stream. */
     private final AtomicBoolean told = new AtomicBoolean();
     /** The {@link System#nanoTime} at which no region answered any more; empty while one does. */
-    private OptionalLong lostAt = OptionalLong.empty();
+    private volatile OptionalLong lostAt = OptionalLong.empty();
 
     WatchOutage(Consumer<String> progress, Duration patience, boolean oneRegion) {
         this.oneRegion = oneRegion;
@@ -26,26 +26,37 @@ final class WatchOutage {
 
     /** Whether the watch goes on after this error. A node that answers without a quorum costs no patience. */
     boolean outlasts(UserError error) {
-        boolean passing = error.exitCode() == ExitCode.UNREACHABLE
-                || (error instanceof ApiProblemException said && said.problem().saysNothing());
-        boolean noQuorum = error instanceof ApiProblemException said && said.problem().type().equals("no-quorum");
-        if (!passing
-                || (!noQuorum && lostAt.isPresent() && System.nanoTime() - lostAt.getAsLong() > patience.toNanos())) {
+        boolean first = lostAt.isEmpty();
+        if (!withinPatience(error)) {
             return false;
         }
-        if (lostAt.isEmpty()) {
+        if (first) {
             told.set(true);
             String silent = oneRegion ? "the region of --via gives no answer" : "no region answers";
-            progress.accept(noQuorum
+            progress.accept(noQuorum(error)
                     ? (oneRegion ? "the region of --via has no quorum" : "no region has a quorum")
                             + " now; still watching"
                     : (RatePause.isLimit(error) ? "a rate limit or an overload refuses the reads" : silent)
                             + " now; trying again for " + patience.toSeconds() + " s");
         }
-        if (lostAt.isEmpty() || noQuorum) {
-            lostAt = OptionalLong.of(System.nanoTime());
-        }
         return true;
+    }
+
+    /** Notes when the outage began. */
+    private boolean withinPatience(UserError error) {
+        boolean passing = error.exitCode() == ExitCode.UNREACHABLE
+                || (error instanceof ApiProblemException said && said.problem().saysNothing());
+        if (!passing) {
+            return false;
+        }
+        long now = System.nanoTime();
+        long since = noQuorum(error) ? now : lostAt.orElse(now);
+        lostAt = OptionalLong.of(since);
+        return now - since <= patience.toNanos();
+    }
+
+    private static boolean noQuorum(UserError error) {
+        return error instanceof ApiProblemException said && said.problem().type().equals("no-quorum");
     }
 
     /** The usual exit codes would say that nothing was changed, or that the rollout has failed. */
@@ -61,12 +72,16 @@ final class WatchOutage {
                 + "; follow it with `althing rollout watch " + rollout + "`", error);
     }
 
-    /** A read has failed while the stream stays open. */
-    void besideOpenStream() {
+    /** Whether the watch goes on after a read has failed while the stream stays open. */
+    boolean outlastsBesideOpenStream(UserError error) {
+        if (!withinPatience(error)) {
+            return false;
+        }
         if (!told.getAndSet(true)) {
             progress.accept("the rollout cannot be read now, so the lines above may be out of date;"
                     + " still watching. To look at the regions: althing status");
         }
+        return true;
     }
 
     void answered(String region) {

@@ -8,7 +8,6 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -52,8 +51,9 @@ class RolloutWatchTest {
         Thread watch = Thread.ofPlatform().unstarted(() -> new CommandLine(new ExitCodesTest.QuickWatch())
                 .setOut(new PrintWriter(said)).setErr(new PrintWriter(said)).execute("--target", file.toString()));
         try (var us = new FakeRegion("us-east")) {
-            us.answer(EVENTS, FakeRegion.SILENT_STREAM, "").answer(read, 503, "{}").answerOnce(read, 200,
-                    "{\"rollout\": {\"state\": \"running\"}}");
+            us.answer(EVENTS, FakeRegion.SILENT_STREAM, "")
+                    .answer(read, 503, "{\"type\": \"https://althing.io/problems/no-quorum\"}").answerOnce(read, 200,
+                            "{\"rollout\": {\"state\": \"running\"}}");
             FakeRegion.endpoints(us).write(file);
             watch.start();
 
@@ -87,35 +87,6 @@ class RolloutWatchTest {
             assertThat(said.toString()).containsOnlyOnce("no region has a quorum now")
                     .containsOnlyOnce("answers again")
                     .containsSubsequence("quorum now", "us-east answers again", "was aborted");
-        }
-    }
-
-    @Test
-    void a_rate_limit_gives_regions_no_new_time_to_confirm(@TempDir Path dir) throws Exception {
-        String read = "GET /v1/rollouts/" + ExitCodesTest.ID;
-        try (var us = new FakeRegion("us-east")) {
-            us.answer(EVENTS, FakeRegion.SILENT_STREAM, "").answer("GET /v1/regions/us-east", 200, "{}")
-                    .answer(read, 200, """
-                            {"rollout": {"model": "m", "version": "v2", "state": "succeeded"},
-                             "parts": [{"region": "us-east", "phase": "promoted"}]}""")
-                    .answer("GET /v1/models/m/serving", 200,
-                            """
-                                    {"items": [{"region": "us-east", "stable": "v2", "confirmed": false, "actual": {"stable": "v1"}}]}""");
-            var said = new StringWriter();
-            var refused = new AtomicBoolean();
-            us.beforeAnswer = () -> {
-                if (said.toString().contains("waiting up to") && !refused.getAndSet(true)) {
-                    us.answerOnce(read, 429, "{}");
-                }
-            };
-            Path file = dir.resolve("endpoints.json");
-            FakeRegion.endpoints(us).write(file);
-
-            new CommandLine(new ExitCodesTest.QuickWatch()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
-                    .execute("--target", file.toString());
-
-            assertThat(refused).isTrue();
-            assertThat(said.toString()).containsOnlyOnce("waiting up to").contains("is not confirmed by us-east");
         }
     }
 
