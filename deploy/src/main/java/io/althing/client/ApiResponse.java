@@ -17,6 +17,7 @@ import java.util.Optional;
 public record ApiResponse(String region, int status, HttpHeaders headers, byte[] body, boolean toChange) {
     private static final int NO_CONTENT = 204;
     private static final int FIRST_ERROR = 400;
+    private static final int TOO_MANY = 429;
     private static final int TOO_LONG = 413;
     private static final int FAILED = 500;
     private static final Duration FRESH = Duration.ofSeconds(1);
@@ -91,11 +92,14 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
 
     /**
      * Whether this refusal counts rather than a later one: a change that may have been made goes first, then a key that is worth waiting for. For a
-     * read, a node's own word goes before a proxy's.
+     * read, a node's own word goes before a proxy's, and a rate limit before a proxy without its node.
      */
     boolean outweighs(ApiResponse later) {
         if (!toChange && errorOfProxy() != later.errorOfProxy()) {
             return later.errorOfProxy();
+        }
+        if (!toChange && errorOfProxy() && (status == TOO_MANY) != (later.status == TOO_MANY)) {
+            return status == TOO_MANY;
         }
         return problem().keyAwaited()
                 ? !(toChange && later.problem().outcomeUnknown())

@@ -40,4 +40,14 @@ class ApiResponseTest {
         assertThat(node.outweighs(proxy)).isTrue();
         assertThat(proxy.outweighs(node)).isFalse();
     }
+
+    @Test
+    void a_read_reports_a_rate_limit_rather_than_the_proxy_of_a_dead_node() {
+        var none = HttpHeaders.of(Map.of(), (name, value) -> true);
+        var limit = new ApiResponse("eu", 429, none, new byte[0], false);
+        var dead = new ApiResponse("us", 502, none, new byte[0], false);
+
+        assertThat(limit.outweighs(dead)).isTrue();
+        assertThat(dead.outweighs(limit)).isFalse();
+    }
 }
