@@ -39,6 +39,8 @@ class Api:
         self.node: str | None = None
         # When a node last said that it has no quorum, by time.monotonic().
         self.no_quorum_at = -math.inf
+        # When a region last answered 429.
+        self.limited_at = -math.inf
         self._limit_pause = 0.0
         # The keys of changes that may have taken effect.
         self._unsettled: set[str] = set()
@@ -152,6 +154,8 @@ class Api:
                 if answer.status < 300 and answer.json and (answer.named or not self._in_maintenance(api, answer)):
                     self.node, self._limit_pause = place, 0.0
                     return answer.json
+                if answer.status == 429:
+                    self.limited_at = time.monotonic()
                 limited |= answer.status == 429 and not answer.retry_after
                 by_node = str(answer.json.get("type")).startswith(_PROBLEMS)
                 passing = (answer.status >= 500 or answer.status in _BUSY) and answer.json.get("rule") != "removed-since"

@@ -245,7 +245,7 @@ class Client:
         shown = [str(rollout)]
         confirm_by = math.inf
         while True:
-            outage = None
+            outage, asked = None, time.monotonic()
             try:
                 rollout = self.rollout(rollout)
                 shown = _watch.lines(rollout, unconfirmed, time.monotonic())
@@ -263,8 +263,9 @@ class Client:
                 outage = error
                 if self._api.node is None or time.monotonic() - max(answered, self._api.no_quorum_at) >= _OUTAGE_SECONDS:
                     raise
-                confirm_by = math.inf
-                told = _watch.tell(progress, ["no region answers with a quorum now; still watching"], told)
+                limited = self._api.limited_at >= asked > self._api.no_quorum_at
+                confirm_by = confirm_by if limited else math.inf
+                told = _watch.tell(progress, [_watch.LIMITED if limited else _watch.NO_QUORUM], told)
             if timeout is not None and time.monotonic() - start >= timeout:
                 raise _watch.timed_out(rollout, "\n".join(shown), timeout, outage) from outage
             _pause(start)

@@ -7,6 +7,8 @@ from ._api import Api
 from ._errors import RolloutFailed, TimedOut
 from ._records import Json, Rollout
 
+LIMITED = "a rate limit or an overload refuses the reads now; still watching"
+NO_QUORUM = "no region answers with a quorum now; still watching"
 _FAILED = ("succeeded-partly", "aborted", "rolled-back", "recovered", "escalated")
 _DOUBTS = ("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
 _ALL_USERS = 10_000

@@ -2,7 +2,6 @@
 
 import array
 import contextlib
-import copy
 import io
 import json
 import os
@@ -80,10 +79,12 @@ class LimitsRate(BaseHTTPRequestHandler):
 
     def do_POST(self):
         LimitsRate.asked += 1
-        self.rfile.read(int(self.headers["Content-Length"]))
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
         self.send_response(429)
         self.send_header("Retry-After", "60")
         self.end_headers()
+
+    do_GET = do_POST
 
 
 class AllowsOneRequest(BaseHTTPRequestHandler):
@@ -382,6 +383,13 @@ class ClientTest(unittest.TestCase):
             client.watch("R", timeout=0, progress=None)
         self.assertIsInstance(late.exception.__cause__, althing.Unavailable)
 
+    def test_a_watch_behind_a_rate_limit_does_not_blame_the_quorum(self):
+        self.addCleanup(setattr, LimitsRate, "asked", 0)
+        client, told = self.client_of(self.proxy(LimitsRate), patience=0), []
+        client._api.node = "a region that has answered"
+        self.assertRaises(althing.TimedOut, client.watch, "R", timeout=0, progress=told.append)
+        self.assertRegex("".join(told), "^a rate limit")
+
     def test_the_reason_of_a_pause_is_told_once(self):
         head = {"id": "R", "model": "pay", "version": "v2", "state": "paused", "why": "few users"}
         part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
@@ -414,10 +422,9 @@ class ClientTest(unittest.TestCase):
         part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
         detail = "us has not confirmed yet; if its agent stays away, go on without us: althing rollback pay v2"
         rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
-        client = copy.copy(self.client)
-        client.rollout = lambda _: rollout
+        self.client.rollout = lambda _: rollout
         with self.assertRaises(althing.TimedOut) as raised:
-            client.watch("R", timeout=0, progress=None)
+            self.client.watch("R", timeout=0, progress=None)
         self.assertTrue(str(raised.exception).endswith("us: canary at 5 % (us has not confirmed yet)"), raised.exception)
 
     def test_a_large_file_is_sent_to_a_node_once(self):
