@@ -137,7 +137,7 @@ final class FreezeCommand implements Callable<Integer> {
                 + ", until "
                 + FreezeEnd.written(Instant.parse(Views.text(freeze, "until")).atZone(ZoneId.systemDefault()))
                 + ", by " + Views.text(freeze, "by") + ": "
-                + Views.text(freeze, "reason").replaceAll("\\s*\\R\\s*", " ");
+                + Views.oneLine(Views.text(freeze, "reason"));
     }
 
     private static String joined(String before, JsonNode names, String none) {

@@ -35,15 +35,23 @@ final class RolloutWarnings {
             return;
         }
         try {
-            client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json().path("waits")
-                    .valueStream()
+            JsonNode now = client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json();
+            // regions ask one at a time, so the next may ask as soon as a person has answered
+            if (Views.text(now.path("rollout"), "state").equals("paused")) {
+                cluster.progress("warning: the rollout is paused by now; " + whyPaused(rollout));
+            }
+            now.path("waits").valueStream()
                     .filter(wait -> Set.of("frozen", "window", "failing", "too-many-rollouts")
                             .contains(Views.text(wait, "rule")))
-                    .map(wait -> "warning: " + Views.text(wait, "detail").replaceAll("\\s*\\R\\s*", " "))
+                    .map(wait -> "warning: " + Views.oneLine(Views.text(wait, "detail")))
                     .distinct().forEach(cluster::progress);
         } catch (UserError unanswered) {
             cluster.progress(unread("what the rollout waits for", Views.text(rollout, "id")));
         }
+    }
+
+    static String whyPaused(JsonNode rollout) {
+        return "for the reason and how to go on: althing rollout show " + Views.text(rollout, "id");
     }
 
     /** An empty object if the rollout cannot be read; a change at a named revision does not need it. */

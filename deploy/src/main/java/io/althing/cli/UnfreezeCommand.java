@@ -70,7 +70,9 @@ final class UnfreezeCommand implements Callable<Integer> {
         if (rollouts.isEmpty()) {
             cluster.progress((names.isEmpty() ? "the" : "these models'")
                     + " rollouts could not be read; to see which go on: althing rollout list --active");
-        } else if (!names.isEmpty()) {
+        } else if (names.isEmpty()) {
+            rollouts.get().forEach(this::warnIfPaused);
+        } else {
             RolloutWarnings.awaitFirstSteps(client, rollouts.get());
             rollouts.get().forEach(rollout -> tellOf(client, rollout));
         }
@@ -100,12 +102,16 @@ final class UnfreezeCommand implements Callable<Integer> {
         cluster.progress("this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
                 + Views.text(rollout, "version") + "; to take it back in all its regions: "
                 + RolloutWarnings.wayBack(rollout));
+        warnIfPaused(rollout);
+        RolloutWarnings.ofWaits(cluster, client, rollout);
+    }
+
+    private void warnIfPaused(JsonNode rollout) {
         if (Views.text(rollout, "state").equals("paused")) {
             cluster.progress(
-                    "warning: that rollout stays paused; for the reason and how to go on: althing rollout show "
-                            + Views.text(rollout, "id"));
+                    "warning: the rollout of " + Views.text(rollout, "model") + " " + Views.text(rollout, "version")
+                            + " stays paused; " + RolloutWarnings.whyPaused(rollout));
         }
-        RolloutWarnings.ofWaits(cluster, client, rollout);
     }
 
     /** The rollouts that the freeze holds, of these models or of all; empty if they cannot be read. */

@@ -193,6 +193,11 @@ final class Views {
                 + percent(canary.path("weightBasisPoints").asInt());
     }
 
+    /** A reason may come from a commit message. */
+    static String oneLine(String text) {
+        return text.replaceAll("\\s*\\R\\s*", " ");
+    }
+
     static String text(JsonNode json, String field) {
         JsonNode value = json.path(field);
         return value.isMissingNode() || value.isNull() ? "" : value.asText();

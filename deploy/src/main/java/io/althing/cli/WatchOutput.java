@@ -49,7 +49,7 @@ final class WatchOutput {
 
     /** Any thread. */
     void waiting(String wait) {
-        cluster.progress(Instant.now().truncatedTo(ChronoUnit.MILLIS) + "  " + wait);
+        cluster.progress(Instant.now().truncatedTo(ChronoUnit.MILLIS) + "  " + Views.oneLine(wait));
     }
 
     void event(EventStream.Occurred event) {

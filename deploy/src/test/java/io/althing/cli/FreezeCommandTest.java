@@ -213,6 +213,17 @@ class FreezeCommandTest {
     }
 
     @Test
+    void a_lift_for_all_models_names_a_rollout_that_stays_paused() {
+        region.answer("GET /v1/freezes?consistency=linearizable", 200, list(FREEZE))
+                .answer("GET /v1/rollouts?consistency=linearizable&active=true", 200,
+                        list("{\"id\": \"R1\", \"model\": \"iris\", \"version\": \"v2\", \"state\": \"paused\", \"scope\": [\"eu\"]}"))
+                .answer("POST /v1/freezes/" + ID + "/lift", 200, list());
+
+        assertThat(run("unfreeze")).isZero();
+        assertThat(told.toString()).contains("iris v2 stays paused", "althing rollout show R1");
+    }
+
+    @Test
     void a_wait_for_room_is_told_although_it_begins_only_with_another_rollouts_first_step() {
         String rollout = "{\"id\": \"R1\", \"model\": \"iris\", \"state\": \"running\", \"scope\": [\"eu\"]}";
         String read = "GET /v1/rollouts/R1";

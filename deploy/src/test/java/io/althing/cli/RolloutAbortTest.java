@@ -82,6 +82,14 @@ class RolloutAbortTest {
     }
 
     @Test
+    void a_resume_says_that_the_next_region_has_paused_the_rollout_again() {
+        us.answer("POST /v1/rollouts/" + ID + "/resume", 200, "{\"id\": \"" + ID + "\", \"state\": \"running\"}")
+                .answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"state\": \"paused\"}}");
+
+        assertThat(run("rollout", "resume", ID)).contains("is paused by now", "althing rollout show " + ID);
+    }
+
+    @Test
     void a_pause_names_the_steps_that_are_still_carried_out() {
         us.answer("POST /v1/rollouts/" + ID + "/pause", 200,
                 ROLLOUT.replace("\"us-east\"", "\"ap-south\", \"eu-west\", \"sa-east\""));
