@@ -98,7 +98,7 @@ public final class MetricWords {
         boolean rate = rule.kind() == MetricRule.Kind.RATE;
         double scale = rate ? 100 : 1;
         double most = rate ? 1 : cap(rule);
-        return String.format(Locale.ROOT, "%+." + decimals(effect, scale) + "f",
+        return String.format(Locale.ROOT, "%+." + decimals(effect, scale, !rate) + "f",
                 scale * Math.clamp(value, -most, most)).replaceFirst("^-(?=[0.]+$)", "+");
     }
 
@@ -108,9 +108,11 @@ public final class MetricWords {
                 .orElse(Double.POSITIVE_INFINITY);
     }
 
-    /** Two, or as many as give a small interval two digits. */
-    private static int decimals(Effect effect, double scale) {
+    /** Two, or as many as give a small interval two digits. A mean has no natural scale, so up to two more give its estimate a digit. */
+    private static int decimals(Effect effect, double scale, boolean mean) {
         double largest = scale * Math.max(Math.abs(effect.lowValue()), Math.abs(effect.highValue()));
-        return Math.clamp((long) Math.ceil(1 - Math.log10(largest)), 2, 9);
+        int ofRange = Math.clamp((long) Math.ceil(1 - Math.log10(largest)), 2, 9);
+        double ofEstimate = Math.ceil(-Math.log10(Math.abs(effect.estimateValue())));
+        return mean && ofEstimate > ofRange && ofEstimate <= ofRange + 2 ? (int) ofEstimate : ofRange;
     }
 }

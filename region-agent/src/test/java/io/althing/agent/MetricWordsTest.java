@@ -173,6 +173,17 @@ class MetricWordsTest {
                 .isEqualTo(explained);
     }
 
+    @Test
+    void a_small_mean_does_not_lose_its_difference_to_a_wide_range() {
+        var rule = new MetricRule("revenue", MetricRule.Kind.MEAN, Optional.empty(), MetricRule.Bad.DECREASE,
+                Optional.empty(),
+                Optional.empty(), Optional.empty(), BigDecimal.ONE, Optional.empty(), MetricRule.Mode.MINOR,
+                Optional.of(BigDecimal.TEN));
+
+        assertThat(MetricWords.difference(rule, new Effect(-3_990_000, -30_000_000, 120_000_000)))
+                .isEqualTo("revenue -0.004 (-0.030 to +0.120)");
+    }
+
     @ParameterizedTest
     @CsvSource({"MEAN, 1, -90, spent +1.00 (-10.00 to +10.00)", "QUANTILE, 1, 0, spent x1.00 (0.00 or more)",
             "QUANTILE, 180224, 0, spent over x1000 (0.00 or more)"})
