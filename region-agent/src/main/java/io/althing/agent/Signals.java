@@ -192,7 +192,15 @@ final class Signals {
     static boolean diluted(AgentStatus.Metric metric) {
         return metric.failed() && metric.rule().kind() != MetricRule.Kind.QUANTILE
                 && !estimatedBeyond(metric, allowed(metric))
-                && (metric.rule().slo().isEmpty() || estimatedBeyond(metric, 0));
+                && (metric.rule().slo().isEmpty() || (estimatedBeyond(metric, 0) && !stableMissesSlo(metric)));
+    }
+
+    /** Then the {@code slo} explains the canary's failure. The canary's own totals would also miss it after a late burst. */
+    private static boolean stableMissesSlo(AgentStatus.Metric metric) {
+        MetricRule rule = metric.rule();
+        double level = Level.of(AnalysisSettings.metric(rule).kind(), metric.counts().stable()).orElse(Double.NaN);
+        double value = rule.kind() == MetricRule.Kind.RATE && rule.bad() == MetricRule.Bad.DECREASE ? 1 - level : level;
+        return rule.slo().filter(slo -> loss(rule, value - slo.doubleValue()) > 0).isPresent();
     }
 
     private static boolean beyond(AgentStatus.Metric metric, double loss) {

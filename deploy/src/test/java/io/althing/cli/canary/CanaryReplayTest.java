@@ -86,6 +86,28 @@ class CanaryReplayTest {
         assertThat(out.toString()).containsPattern("(?m)^latency_p95 .*too few users to tell");
     }
 
+    @Test
+    void an_slo_that_both_versions_miss_hints_at_no_late_harm() throws Exception {
+        Path policy = Files.writeString(directory.resolve("slo.yaml"),
+                """
+                        {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {profile: standard, analysis: {metrics: [
+                         {name: error_rate, kind: rate, bad: increase, slo: 0.01, rollbackBeyond: {absolute: 0.05}}]}}}""");
+        var rows = new StringBuilder(Recording.HEADER + "\n");
+        for (int check = 1; check <= 10; check++) {
+            for (int i = 0; i < 200; i++) {
+                rows.append(check + ",,canary,error_rate," + (i < 21 ? 1 : 0) + "\n" + check + ",,stable,error_rate,"
+                        + (i < 20 ? 1 : 0) + "\n");
+            }
+        }
+        Path recording = Files.writeString(directory.resolve("traffic.csv"), rows);
+        StringWriter out = new StringWriter();
+
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(recording.toString(), "--policy",
+                policy.toString());
+
+        assertThat(out.toString()).contains("slo", "+0.50 points").doesNotContain("on average");
+    }
+
     private static double number(StringWriter out, String pattern) {
         return Double.parseDouble(
                 Pattern.compile(pattern).matcher(out.toString()).results().findFirst().orElseThrow().group(1));
