@@ -37,7 +37,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
 
     private static final Pattern SQL = Pattern
             .compile(
-                    "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]|[≥≤≠]|(^|,)[^,=<>:]++: *+[0-9.-]++ *+(,|$)");
+                    "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]|[≥≤≠]|(^|,)[^,=<>:]++:[^,=<>]++(,|$)");
 
     public Search {
         wanted = Map.copyOf(wanted);
