@@ -366,6 +366,7 @@ final class RolloutWatch {
             emptyStreams = 0;
             if (concerns(event.data())) {
                 votes.addAll(event.data().findValuesAsText("rollbackVote"));
+                outage.over();
                 output.event(event);
                 if (event.type().equals("rollout-moved")) {
                     shownState = Views.text(event.data(), "state");

@@ -10,6 +10,8 @@ import java.util.function.Consumer;
 
 /** How long a watch waits for a cluster that does not answer, and what it says meanwhile. */
 final class WatchOutage {
+    private static final int SERVER_ERROR = 500;
+
     private final Consumer<String> progress;
     private final Duration patience;
     private final boolean oneRegion;
@@ -72,13 +74,21 @@ final class WatchOutage {
                 + "; follow it with `althing rollout watch " + rollout + "`", error);
     }
 
-    /** Whether the watch goes on after a read has failed while the stream stays open. */
+    /**
+     * Whether the watch goes on after a read has failed while the stream stays open. Only refusals cost patience then: the stream's node is alive,
+     * and a load balancer answers a lost quorum as it does a dead node.
+     */
     boolean outlastsBesideOpenStream(UserError error) {
-        if (!withinPatience(error)) {
+        if (!(error instanceof ApiProblemException said && said.problem().status() <= SERVER_ERROR)) {
+            over();
+        } else if (!withinPatience(error)) {
             return false;
         }
         if (!told.getAndSet(true)) {
-            progress.accept("the rollout cannot be read now, so the lines above may be out of date;"
+            String cause = noQuorum(error)
+                    ? " for want of a quorum"
+                    : RatePause.isLimit(error) ? " because of a rate limit or an overload" : "";
+            progress.accept("the rollout cannot be read now" + cause + ", so the lines above may be out of date;"
                     + " still watching. To look at the regions: althing status");
         }
         return true;
@@ -90,7 +100,7 @@ final class WatchOutage {
         }
     }
 
-    /** All that the watch needs was read, so the next outage has its whole time. */
+    /** The watch has news of its rollout, so the next outage has its whole time. */
     void over() {
         lostAt = OptionalLong.empty();
     }

@@ -59,7 +59,7 @@ class RolloutWatchTest {
 
             Await.fixed().until("several reads", Duration.ofSeconds(30),
                     () -> us.asked.stream().filter(asked -> asked.line().equals(read)).count() > 4);
-            assertThat(said.toString()).containsOnlyOnce("the rollout cannot be read now");
+            assertThat(said.toString()).containsOnlyOnce("cannot be read now for want of a quorum");
         } finally {
             watch.join();
         }

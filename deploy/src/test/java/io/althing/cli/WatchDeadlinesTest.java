@@ -68,6 +68,20 @@ class WatchDeadlinesTest {
         us.answer(READ, 429, "{}").answerOnce(READ, 200, "{\"rollout\": {\"state\": \"running\"}}");
 
         assertThat(watch()).isEqualTo(ExitCode.UNREACHABLE);
-        assertThat(said.toString()).contains("is running", "cannot be read now");
+        assertThat(said.toString()).contains("is running", "cannot be read now because of a rate limit");
+    }
+
+    @Test
+    void a_balancer_without_ready_nodes_does_not_end_a_watch_whose_stream_is_open() {
+        us.answer(READ, 502, "{}").answerOnce(READ, 200, "{\"rollout\": {\"state\": \"running\"}}");
+        us.beforeAnswer = () -> {
+            // more reads than fit into the time for which a watch outlasts refusals
+            if (us.asked.stream().filter(asked -> asked.line().equals(READ)).count() > 30) {
+                us.answer(READ, 200, "{\"rollout\": {\"state\": \"aborted\"}}");
+            }
+        };
+
+        assertThat(watch()).isEqualTo(ExitCode.REFUSED);
+        assertThat(said.toString()).contains("was aborted");
     }
 }
