@@ -234,14 +234,16 @@ final class RolloutCommands {
 
     @Command(description = "Approve a rollout. Not for one's own requests.")
     int approve(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--comment", defaultValue = "", description = "a word with it; kept in the audit log") String comment) {
+            @Option(names = "--comment", defaultValue = "", description = "a word with it; kept in the audit log") String comment)
+            throws InterruptedException {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
                 JsonNodes.object().put("meaning", "approve").put("comment", comment), Optional.empty());
     }
 
     @Command(description = "Reject a rollout that waits for approval; this ends it.")
     int reject(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--comment", required = true, description = "why; kept in the audit log") String comment) {
+            @Option(names = "--comment", required = true, description = "why; kept in the audit log") String comment)
+            throws InterruptedException {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
                 JsonNodes.object().put("meaning", "reject").put("comment", comment), Optional.empty());
     }
@@ -270,7 +272,8 @@ final class RolloutCommands {
     int resume(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--without-evidence", description = "a region whose analysis ran out of time takes its remaining steps without a result, up to all its users; proven harm rolls back only until the last step or a monitoring ends, which may be at once") boolean withoutEvidence,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
-            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
+            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen)
+            throws InterruptedException {
         ObjectNode body = JsonNodes.object().put("reason", reason);
         ApiClient client = cluster.client("operator");
         if (!withoutEvidence) {
@@ -293,7 +296,8 @@ final class RolloutCommands {
     @Command(description = "Pass the pauses in which a rollout waits for a person, and, with a reason, closed windows.")
     int promote(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
-            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
+            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen)
+            throws InterruptedException {
         return act(cluster, cluster.client("operator"), rollout, "promote", JsonNodes.object().put("reason", reason),
                 seen);
     }
@@ -310,7 +314,7 @@ final class RolloutCommands {
     }
 
     private static int act(ClusterOptions cluster, ApiClient client, RolloutId rollout, String verb, JsonNode body,
-            Optional<Long> seen) {
+            Optional<Long> seen) throws InterruptedException {
         // each person's approval counts, but two people who answer the same pause must end only one
         for (int left = verb.equals("approve") ? APPROVAL_TRIES : 1;; left--) {
             JsonNode before = seen.isPresent()
@@ -323,6 +327,9 @@ final class RolloutCommands {
                 QuarantineWarning.print(cluster, client, changed);
                 int exit = cluster.print(changed, Views::rolloutHead);
                 RolloutWarnings.ofWaiver(cluster, before);
+                if (verb.equals("resume")) {
+                    RolloutWarnings.awaitQuestions(client, List.of(changed));
+                }
                 RolloutWarnings.ofWaits(cluster, client, changed);
                 return exit;
             } catch (ApiProblemException e) {

@@ -11,10 +11,13 @@ import io.althing.registry.Region;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** What a command reads after it has changed a rollout. The change stands, so a failed read is no error. */
 final class RolloutWarnings {
     private static final Duration FIRST_STEPS = Duration.ofSeconds(3);
+    private static final Duration QUESTIONS = Duration.ofSeconds(2);
+    private static final Duration BETWEEN_READS = Duration.ofMillis(300);
 
     private RolloutWarnings() {}
 
@@ -31,15 +34,12 @@ final class RolloutWarnings {
 
     /** A frozen rollout is "running", too. The wait of a failing monitoring names its freeze. */
     static void ofWaits(ClusterOptions cluster, ApiClient client, JsonNode rollout) {
-        if (!Set.of("running", "monitoring").contains(Views.text(rollout, "state"))) {
+        if (!goesOn(rollout)) {
             return;
         }
         try {
             JsonNode now = client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json();
-            // regions ask one at a time, so the next may ask as soon as a person has answered
-            if (Views.text(now.path("rollout"), "state").equals("paused")) {
-                cluster.progress("warning: the rollout is paused by now; " + whyPaused(rollout));
-            }
+            ofPause(cluster, now.path("rollout"));
             now.path("waits").valueStream()
                     .filter(wait -> Set.of("frozen", "window", "failing", "too-many-rollouts")
                             .contains(Views.text(wait, "rule")))
@@ -50,8 +50,13 @@ final class RolloutWarnings {
         }
     }
 
-    static String whyPaused(JsonNode rollout) {
-        return "for the reason and how to go on: althing rollout show " + Views.text(rollout, "id");
+    static void ofPause(ClusterOptions cluster, JsonNode rollout) {
+        if (Views.text(rollout, "state").equals("paused")) {
+            cluster.progress(
+                    "warning: the rollout of " + Views.text(rollout, "model") + " " + Views.text(rollout, "version")
+                            + " is paused now; for the reason and how to go on: althing rollout show "
+                            + Views.text(rollout, "id"));
+        }
     }
 
     /** An empty object if the rollout cannot be read; a change at a named revision does not need it. */
@@ -83,12 +88,32 @@ final class RolloutWarnings {
 
     /** Waits a moment until these rollouts have taken the first steps that are due. Only then does one that finds no room say so. */
     static void awaitFirstSteps(ApiClient client, List<JsonNode> rollouts) throws InterruptedException {
-        long end = System.nanoTime() + FIRST_STEPS.toNanos();
+        awaitWhile(client, rollouts, FIRST_STEPS, RolloutWarnings::beginsNow);
+    }
+
+    /** Waits a moment for a region whose time to measure ran out while it could not ask. Its question pauses the rollout. */
+    static void awaitQuestions(ApiClient client, List<JsonNode> rollouts) throws InterruptedException {
+        awaitWhile(client, rollouts, QUESTIONS, RolloutWarnings::measures);
+    }
+
+    private static void awaitWhile(ApiClient client, List<JsonNode> rollouts, Duration time,
+            Predicate<JsonNode> unsettled)
+            throws InterruptedException {
+        long end = System.nanoTime() + time.toNanos();
         for (JsonNode rollout : rollouts) {
-            while (System.nanoTime() - end < 0 && beginsNow(shownIfReadable(client, Views.text(rollout, "id")))) {
-                Thread.sleep(FIRST_STEPS.dividedBy(10));
+            while (System.nanoTime() - end < 0 && unsettled.test(shownIfReadable(client, Views.text(rollout, "id")))) {
+                Thread.sleep(BETWEEN_READS);
             }
         }
+    }
+
+    private static boolean measures(JsonNode shown) {
+        return goesOn(shown.path("rollout")) && shown.path("parts").valueStream()
+                .anyMatch(part -> Set.of("canary", "monitoring").contains(Views.text(part, "phase")));
+    }
+
+    private static boolean goesOn(JsonNode rollout) {
+        return Set.of("running", "monitoring").contains(Views.text(rollout, "state"));
     }
 
     private static boolean beginsNow(JsonNode shown) {

@@ -71,9 +71,14 @@ final class UnfreezeCommand implements Callable<Integer> {
             cluster.progress((names.isEmpty() ? "the" : "these models'")
                     + " rollouts could not be read; to see which go on: althing rollout list --active");
         } else if (names.isEmpty()) {
-            rollouts.get().forEach(this::warnIfPaused);
+            RolloutWarnings.awaitQuestions(client, rollouts.get());
+            for (JsonNode rollout : rollouts.get()) {
+                JsonNode now = RolloutWarnings.shownIfReadable(client, Views.text(rollout, "id"));
+                RolloutWarnings.ofPause(cluster, now.has("rollout") ? now.path("rollout") : rollout);
+            }
         } else {
             RolloutWarnings.awaitFirstSteps(client, rollouts.get());
+            RolloutWarnings.awaitQuestions(client, rollouts.get());
             rollouts.get().forEach(rollout -> tellOf(client, rollout));
         }
         String lifted = "freeze " + id.get() + " is lifted"
@@ -102,16 +107,8 @@ final class UnfreezeCommand implements Callable<Integer> {
         cluster.progress("this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
                 + Views.text(rollout, "version") + "; to take it back in all its regions: "
                 + RolloutWarnings.wayBack(rollout));
-        warnIfPaused(rollout);
+        RolloutWarnings.ofPause(cluster, rollout);
         RolloutWarnings.ofWaits(cluster, client, rollout);
-    }
-
-    private void warnIfPaused(JsonNode rollout) {
-        if (Views.text(rollout, "state").equals("paused")) {
-            cluster.progress(
-                    "warning: the rollout of " + Views.text(rollout, "model") + " " + Views.text(rollout, "version")
-                            + " stays paused; " + RolloutWarnings.whyPaused(rollout));
-        }
     }
 
     /** The rollouts that the freeze holds, of these models or of all; empty if they cannot be read. */

@@ -84,9 +84,16 @@ class RolloutAbortTest {
     @Test
     void a_resume_says_that_the_next_region_has_paused_the_rollout_again() {
         us.answer("POST /v1/rollouts/" + ID + "/resume", 200, "{\"id\": \"" + ID + "\", \"state\": \"running\"}")
-                .answer("GET /v1/rollouts/" + ID, 200, "{\"rollout\": {\"state\": \"paused\"}}");
+                .answer("GET /v1/rollouts/" + ID, 200,
+                        "{\"rollout\": {\"state\": \"running\"}, \"parts\": [{\"phase\": \"canary\"}]}");
+        us.beforeAnswer = () -> {
+            if (us.asked.stream().filter(asked -> asked.line().equals("GET /v1/rollouts/" + ID)).count() > 2) {
+                us.answer("GET /v1/rollouts/" + ID, 200,
+                        "{\"rollout\": {\"id\": \"" + ID + "\", \"state\": \"paused\"}}");
+            }
+        };
 
-        assertThat(run("rollout", "resume", ID)).contains("is paused by now", "althing rollout show " + ID);
+        assertThat(run("rollout", "resume", ID)).contains("is paused now", "althing rollout show " + ID);
     }
 
     @Test
