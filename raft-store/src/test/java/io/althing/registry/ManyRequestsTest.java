@@ -80,6 +80,19 @@ class ManyRequestsTest {
     }
 
     @Test
+    void a_paused_rollout_that_takes_the_room_is_marked_since_it_will_not_end_by_itself() {
+        RolloutId fix = request(1);
+        RolloutId begun = town.rollout(Town.V2);
+        town.advance(begun, Town.AP);
+        town.does(Town.OPERATOR, new Command.PauseRollout(begun, "a look"));
+        freeze("a1");
+        approve(fix);
+
+        assertThat(StepGates.told(town.state(), fix, Town.AP, new Clock(Town.NOON, 0)).orElseThrow().detail())
+                .contains("the rollouts of digits (paused) have begun");
+    }
+
+    @Test
     void a_rollout_that_stays_frozen_is_not_said_to_take_the_room_of_a_fix() {
         List<RolloutId> queued = List.of(request(1), request(2));
         town.advance(town.rollout(Town.V2), Town.AP);

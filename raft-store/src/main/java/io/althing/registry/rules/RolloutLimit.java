@@ -141,7 +141,8 @@ final class RolloutLimit {
 
     private static String names(RegistryState state, List<Rollout> rollouts, Instant at) {
         return rollouts.stream().limit(MOST_FROZEN)
-                .map(rollout -> rollout.model() + (frozen(state, rollout, at) ? " (frozen)" : ""))
+                .map(rollout -> rollout.model() + (frozen(state, rollout, at) ? " (frozen)" : "")
+                        + (rollout.state() == Rollout.State.PAUSED ? " (paused)" : ""))
                 .collect(Collectors.joining(", ")) + (rollouts.size() > MOST_FROZEN ? " and others" : "");
     }
 
