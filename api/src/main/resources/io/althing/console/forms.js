@@ -437,7 +437,10 @@ function edit() {
   const changed = input => input && input.value !== (input.matches('input') ? input.defaultValue.replace(/[\r\n]/g, '') : input.defaultValue);
   onSubmit(async () => {
     const rows = [...form.querySelectorAll('.tag')].map(row => ({key: row.dataset.key, text: row.querySelector('textarea'), removed: row.querySelector('input').checked}));
-    const tags = {...Object.fromEntries(rows.filter(row => !row.removed && changed(row.text)).map(row => [row.key, row.text.value.trim()])), ...pairs('tags')};
+    const [edited, added] = [rows.filter(row => !row.removed && changed(row.text)), pairs('tags')];
+    const twice = edited.find(row => Object.hasOwn(added, row.key));
+    if (twice) throw new Error(`The tags name ${twice.key} twice`);
+    const tags = {...Object.fromEntries(edited.map(row => [row.key, row.text.value.trim()])), ...added};
     const untag = rows.filter(row => row.removed && !Object.hasOwn(tags, row.key)).map(row => row.key);
     const texts = ['description', 'owner'].filter(name => changed(form.elements[name])).map(name => [name, field(name)]);
     const body = {...Object.fromEntries(texts), tags, untag};

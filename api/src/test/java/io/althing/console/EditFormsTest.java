@@ -100,6 +100,9 @@ class EditFormsTest {
         browser.type("[name=tags]", "team=risk tier=1");
         browser.press("Save");
         browser.await("document.body.innerText.includes('team=risk tier=1\" seems to have several')");
+        browser.type("[name=tags]", "tier=3");
+        browser.press("Save");
+        browser.await("document.body.innerText.includes('name tier twice')");
         browser.type("[name=tags]", "team = risk");
         browser.value("document.querySelector('[data-key=old] input').click()");
         browser.press("Save");
