@@ -1,2 +1,3 @@
 @param io.althing.console.Search search
-@if(search.looksLikeSql())<p class="doubtful">Quotes, blanks, "and", prefixes and signs such as ≥ or : count as parts of a name or value. Write conditions like <code>team=risk, tier&gt;=1</code>.</p>@endif
+@param boolean found
+@if(search.needsHint(found))<p class="doubtful">Quotes, blanks, "and", prefixes and signs such as ≥ or : count as parts of a name or value. Write conditions like <code>team=risk, tier&gt;=1</code>, and a comma within a value as <code>\,</code>.</p>@endif

@@ -11,6 +11,7 @@
 @template.console.days(search = page.search())
 @template.console.order(search = page.search(), usual = "name")
 <button>Search</button></form>
+@template.console.conditions(search = page.search(), found = !page.lines().isEmpty())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.lines().isEmpty())
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Model</th><th scope="col">Owner</th><th scope="col">Served</th><th scope="col">Latest rollout</th><th scope="col">Created</th></tr></thead><tbody>
@@ -27,7 +28,6 @@
 @elseif(!page.fault().isEmpty())<p class="bad" role="alert">${page.fault()}</p>
 @elseif(page.search().from().isPresent())<p class="empty">No further model.</p>
 @elseif(!page.search().wanted().isEmpty())<p class="empty">No model matches.</p>
-@template.console.conditions(search = page.search())
 @else<p class="empty">No model yet. <a href="/console/new-model">Create one</a>, or run <code>althing model create NAME</code></p>
 @endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">More models</a></p>@endif</section>

@@ -21,6 +21,7 @@
 @template.console.field(label = "Feature set", name = "features", example = "NAME:VERSION", search = page.search())
 @template.console.field(label = "Component", name = "component", example = "MODEL:VERSION", search = page.search())
 </div></details></form>
+@template.console.conditions(search = page.search(), found = !page.versions().isEmpty())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.versions().isEmpty())
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">Metrics</th><th scope="col">Parameters</th><th scope="col">Registered</th></tr></thead><tbody>
@@ -37,7 +38,6 @@
 @elseif(!page.fault().isEmpty())<p class="bad" role="alert">${page.fault()}</p>
 @elseif(page.search().from().isPresent())<p class="empty">No further version.</p>
 @elseif(!page.search().wanted().isEmpty())<p class="empty">No version matches.</p>
-@template.console.conditions(search = page.search())
 @else<p class="empty">No version yet. Choose one of the <a href="/console/models">models</a>, and press "New version".</p>
 @endif
 @if(page.next().isPresent())<p><a href="${page.next().get()}">More versions</a></p>@endif</section>

@@ -37,7 +37,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
 
     private static final Pattern SQL = Pattern
             .compile(
-                    "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]|[≥≤≠]|(^|,)[^,=<>:]++:[^,=<>]++(,|$)");
+                    "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]|[≥≤≠]| & |[^\\\\], ++-?[0-9.]++ *+(,|$)|(^|,)[^,=<>:]++:[^,=<>]++(,|$)");
 
     public Search {
         wanted = Map.copyOf(wanted);
@@ -75,9 +75,13 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
                 .filter(item -> !item.isEmpty()).map(item -> Problems.parse(field, item, parser)).toList();
     }
 
-    /** Whether a condition looks like SQL, as MLflow's searches take it, lacks the comma before the next, or has another sign than ours. */
-    public boolean looksLikeSql() {
-        return Stream.of("tag", "parameter", "metric").anyMatch(field -> SQL.matcher(text(field)).find());
+    /**
+     * Whether a condition looks like SQL, as MLflow's searches take it, lacks the comma before the next, or has another sign than ours. Such a slip
+     * finds nothing, but after {@code !=} it finds too much.
+     */
+    public boolean needsHint(boolean found) {
+        return Stream.of("tag", "parameter", "metric").map(this::text)
+                .anyMatch(text -> SQL.matcher(text).find() && (!found || text.contains("!=")));
     }
 
     /** From the beginning of the day {@code since} to the end of the day {@code until}, in UTC. */

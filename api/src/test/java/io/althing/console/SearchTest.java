@@ -27,11 +27,19 @@ class SearchTest {
 
     @Test
     void conditions_that_are_written_as_for_mlflow_get_a_hint() {
-        Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).looksLikeSql();
+        Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).needsHint(false);
         assertThat(List.of("team='risk'", "team=risk and tier=1", "tier=>1", "tags.team=risk", "team=risk tier>1",
-                "auc≥0.9", "team:risk", "lr:1e-3", "team=risk, epochs: 2"))
+                "auc≥0.9", "layers=64, 32", "a=1 & b=2", "team:risk", "lr:1e-3", "team=risk, epochs: 2"))
                 .allMatch(hinted);
-        assertThat(List.of("team=risk, tier>=1", "team=search and ads", "image=python:3", "ml:team=risk"))
+        assertThat(List.of("team=risk, tier>=1", "team=search and ads", "image=python:3", "layers=64\\, 32",
+                "ml:team=risk"))
                 .noneMatch(hinted);
+    }
+
+    @Test
+    void a_list_with_matches_gets_the_hint_only_for_an_exclusion_that_excludes_nothing() {
+        Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).needsHint(true);
+        assertThat(List.of("team!='risk'", "team!=risk and tier=1")).allMatch(hinted);
+        assertThat(List.of("team!=risk", "ndcg:10")).noneMatch(hinted);
     }
 }
