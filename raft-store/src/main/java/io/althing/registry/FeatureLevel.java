@@ -213,7 +213,10 @@ public final class FeatureLevel {
      * names the rollback of what its rollout brought. */
     public static final int NEWEST_AS_WAY_BACK = 43;
 
-    private static final int OF_BUILD = Math.max(NEWEST_AS_WAY_BACK, CommandRules.newest(Command.class));
+    /** The refusal at the limit of rollouts names those that are paused. */
+    public static final int PAUSED_AT_LIMIT = 44;
+
+    private static final int OF_BUILD = Math.max(PAUSED_AT_LIMIT, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

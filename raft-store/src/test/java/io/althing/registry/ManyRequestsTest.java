@@ -85,6 +85,7 @@ class ManyRequestsTest {
         RolloutId begun = town.rollout(Town.V2);
         town.advance(begun, Town.AP);
         town.does(Town.OPERATOR, new Command.PauseRollout(begun, "a look"));
+        assertThat(approve(fix).toString()).contains("too-many-rollouts", "wait for a person: digits");
         freeze("a1");
         approve(fix);
 

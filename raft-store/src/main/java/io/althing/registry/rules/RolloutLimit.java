@@ -64,7 +64,15 @@ final class RolloutLimit {
                                 ? " rollout is"
                                 : " rollouts are")
                                 + " in flight and global.yaml allows " + most
-                                + queue(context, running - most + 1) + remedy));
+                                + queue(context, running - most + 1) + remedy + paused(context)));
+    }
+
+    private static String paused(DecisionContext context) {
+        List<String> models = approved(context.state()).filter(rollout -> rollout.state() == Rollout.State.PAUSED)
+                .limit(MOST_FROZEN).map(rollout -> rollout.model().value()).toList();
+        return models.isEmpty() || !context.follows(FeatureLevel.PAUSED_AT_LIMIT)
+                ? ""
+                : ". Paused rollouts wait for a person: " + String.join(", ", models);
     }
 
     /** Whether a new rollout would be frozen in all its regions, and so needs no place yet. */
