@@ -39,6 +39,9 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
             .compile(
                     "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]|[≥≤≠]| & |[^\\\\], ++-?[0-9.]++ *+(,|$)|(^|,)[^,=<>:]++:[^,=<>]++(,|$)");
 
+    private static final Pattern ODD_EXCLUSION = Pattern
+            .compile("(?i)!=[^,]*?([^\\p{L}\\p{M}\\p{N}\\s._/:+@,\\\\-]| (and|or) )");
+
     public Search {
         wanted = Map.copyOf(wanted);
     }
@@ -81,7 +84,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
      */
     public boolean needsHint(boolean found) {
         return Stream.of("tag", "parameter", "metric").map(this::text)
-                .anyMatch(text -> SQL.matcher(text).find() && (!found || text.contains("!=")));
+                .anyMatch(text -> ODD_EXCLUSION.matcher(text).find() || (!found && SQL.matcher(text).find()));
     }
 
     /** From the beginning of the day {@code since} to the end of the day {@code until}, in UTC. */

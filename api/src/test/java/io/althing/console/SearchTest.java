@@ -39,7 +39,9 @@ class SearchTest {
     @Test
     void a_list_with_matches_gets_the_hint_only_for_an_exclusion_that_excludes_nothing() {
         Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).needsHint(true);
-        assertThat(List.of("team!='risk'", "team!=risk and tier=1")).allMatch(hinted);
-        assertThat(List.of("team!=risk", "ndcg:10")).noneMatch(hinted);
+        assertThat(List.of("team!='risk'", "team!=risk and tier=1", "team!=‘risk’", "team!=risk or growth",
+                "team!==risk", "team!=a|b")).allMatch(hinted);
+        assertThat(List.of("team!=risk", "ndcg:10", "team!=risk, ns:x", "lr!=1e-3, tier>=1", "team!=Größe 2"))
+                .noneMatch(hinted);
     }
 }
