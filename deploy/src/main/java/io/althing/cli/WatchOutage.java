@@ -90,6 +90,9 @@ final class WatchOutage {
                     : RatePause.isLimit(error) ? " because of a rate limit or an overload" : "";
             progress.accept("the rollout cannot be read now" + cause + ", so the lines above may be out of date;"
                     + " still watching. To look at the regions: althing status");
+            if (cause.isEmpty()) {
+                progress.accept("the cause: " + error.text());
+            }
         }
         return true;
     }

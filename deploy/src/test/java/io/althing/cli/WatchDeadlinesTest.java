@@ -82,6 +82,6 @@ class WatchDeadlinesTest {
         };
 
         assertThat(watch()).isEqualTo(ExitCode.REFUSED);
-        assertThat(said.toString()).contains("was aborted");
+        assertThat(said.toString()).contains("the cause: ", "502", "was aborted");
     }
 }
