@@ -54,7 +54,7 @@ final class RolloutWarnings {
         if (Views.text(rollout, "state").equals("paused")) {
             cluster.progress(
                     "warning: the rollout of " + Views.text(rollout, "model") + " " + Views.text(rollout, "version")
-                            + " is paused now; for the reason and how to go on: althing rollout show "
+                            + " is paused; for the reason and how to go on: althing rollout show "
                             + Views.text(rollout, "id"));
         }
     }

@@ -93,7 +93,7 @@ class RolloutAbortTest {
             }
         };
 
-        assertThat(run("rollout", "resume", ID)).contains("is paused now", "althing rollout show " + ID);
+        assertThat(run("rollout", "resume", ID)).contains("is paused; ", "althing rollout show " + ID);
     }
 
     @Test
