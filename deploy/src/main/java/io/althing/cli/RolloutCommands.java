@@ -234,16 +234,14 @@ final class RolloutCommands {
 
     @Command(description = "Approve a rollout. Not for one's own requests.")
     int approve(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--comment", defaultValue = "", description = "a word with it; kept in the audit log") String comment)
-            throws InterruptedException {
+            @Option(names = "--comment", defaultValue = "", description = "a word with it; kept in the audit log") String comment) {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
                 JsonNodes.object().put("meaning", "approve").put("comment", comment), Optional.empty());
     }
 
     @Command(description = "Reject a rollout that waits for approval; this ends it.")
     int reject(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--comment", required = true, description = "why; kept in the audit log") String comment)
-            throws InterruptedException {
+            @Option(names = "--comment", required = true, description = "why; kept in the audit log") String comment) {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
                 JsonNodes.object().put("meaning", "reject").put("comment", comment), Optional.empty());
     }
@@ -276,11 +274,18 @@ final class RolloutCommands {
             throws InterruptedException {
         ObjectNode body = JsonNodes.object().put("reason", reason);
         ApiClient client = cluster.client("operator");
-        if (!withoutEvidence) {
-            return act(cluster, client, rollout, "resume", body, seen);
-        }
+        JsonNode resumed = withoutEvidence
+                ? waive(cluster, client, rollout, body, seen)
+                : change(cluster, client, rollout, "resume", body, seen);
+        RolloutWarnings.awaitQuestions(client, List.of(resumed));
+        RolloutWarnings.ofWaits(cluster, client, resumed);
+        return ExitCode.OK;
+    }
+
+    private static JsonNode waive(ClusterOptions cluster, ApiClient client, RolloutId rollout, ObjectNode body,
+            Optional<Long> seen) {
         JsonNode before = client.need(ApiRequest.get("/v1/rollouts/" + rollout)).json();
-        int exit = act(cluster, client, rollout, "resume", body.put("withoutEvidence", true),
+        JsonNode resumed = change(cluster, client, rollout, "resume", body.put("withoutEvidence", true),
                 seen.or(() -> Optional.of(before.path("rollout").path("revision").asLong())));
         if (!before.path("waivable").isEmpty()) {
             cluster.progress("going on without evidence: " + Views.join(before.path("waivable")));
@@ -290,14 +295,13 @@ final class RolloutCommands {
                             + " canary has got worse since it asked, there or in another region. Before you answer, read: althing rollout show "
                             + rollout);
         }
-        return exit;
+        return resumed;
     }
 
     @Command(description = "Pass the pauses in which a rollout waits for a person, and, with a reason, closed windows.")
     int promote(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
-            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen)
-            throws InterruptedException {
+            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
         return act(cluster, cluster.client("operator"), rollout, "promote", JsonNodes.object().put("reason", reason),
                 seen);
     }
@@ -314,7 +318,15 @@ final class RolloutCommands {
     }
 
     private static int act(ClusterOptions cluster, ApiClient client, RolloutId rollout, String verb, JsonNode body,
-            Optional<Long> seen) throws InterruptedException {
+            Optional<Long> seen) {
+        RolloutWarnings.ofWaits(cluster, client, change(cluster, client, rollout, verb, body, seen));
+        return ExitCode.OK;
+    }
+
+    /** Prints the changed rollout, and returns it. */
+    private static JsonNode change(ClusterOptions cluster, ApiClient client, RolloutId rollout, String verb,
+            JsonNode body,
+            Optional<Long> seen) {
         // each person's approval counts, but two people who answer the same pause must end only one
         for (int left = verb.equals("approve") ? APPROVAL_TRIES : 1;; left--) {
             JsonNode before = seen.isPresent()
@@ -325,13 +337,9 @@ final class RolloutCommands {
             try {
                 JsonNode changed = client.need(call).json();
                 QuarantineWarning.print(cluster, client, changed);
-                int exit = cluster.print(changed, Views::rolloutHead);
+                cluster.print(changed, Views::rolloutHead);
                 RolloutWarnings.ofWaiver(cluster, before);
-                if (verb.equals("resume")) {
-                    RolloutWarnings.awaitQuestions(client, List.of(changed));
-                }
-                RolloutWarnings.ofWaits(cluster, client, changed);
-                return exit;
+                return changed;
             } catch (ApiProblemException e) {
                 if (e.problem().rule().equals("not-awaiting-approval")) {
                     throw e.saying(e.problem().detail() + ", so it is too late to approve or reject it."

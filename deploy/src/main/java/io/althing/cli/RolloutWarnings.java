@@ -39,7 +39,7 @@ final class RolloutWarnings {
         }
         try {
             JsonNode now = client.need(ApiRequest.get("/v1/rollouts/" + Views.text(rollout, "id")).briefly()).json();
-            ofPause(cluster, now.path("rollout"));
+            ofHalt(cluster, rollout, now);
             now.path("waits").valueStream()
                     .filter(wait -> Set.of("frozen", "window", "failing", "too-many-rollouts")
                             .contains(Views.text(wait, "rule")))
@@ -50,12 +50,21 @@ final class RolloutWarnings {
         }
     }
 
-    static void ofPause(ClusterOptions cluster, JsonNode rollout) {
-        if (Views.text(rollout, "state").equals("paused")) {
+    /** Warns if the rollout stands still or is taken back, and says whether that is news. */
+    static void ofHalt(ClusterOptions cluster, JsonNode before, JsonNode shown) {
+        JsonNode now = shown.has("rollout") ? shown.path("rollout") : before;
+        String state = Views.text(now, "state");
+        String news = switch (state) {
+            case "paused" -> !Views.text(before, "state").equals(state)
+                    ? "has just been paused for a new reason; read that before you answer"
+                    : "stays paused; for the reason and how to go on";
+            case "rolling-back", "rolled-back", "aborted" -> "is being taken back; for the reason";
+            default -> "";
+        };
+        if (!news.isEmpty()) {
             cluster.progress(
-                    "warning: the rollout of " + Views.text(rollout, "model") + " " + Views.text(rollout, "version")
-                            + " is paused; for the reason and how to go on: althing rollout show "
-                            + Views.text(rollout, "id"));
+                    "warning: the rollout of " + Views.text(before, "model") + " " + Views.text(before, "version")
+                            + " " + news + ": althing rollout show " + Views.text(before, "id"));
         }
     }
 

@@ -73,8 +73,8 @@ final class UnfreezeCommand implements Callable<Integer> {
         } else if (names.isEmpty()) {
             RolloutWarnings.awaitQuestions(client, rollouts.get());
             for (JsonNode rollout : rollouts.get()) {
-                JsonNode now = RolloutWarnings.shownIfReadable(client, Views.text(rollout, "id"));
-                RolloutWarnings.ofPause(cluster, now.has("rollout") ? now.path("rollout") : rollout);
+                RolloutWarnings.ofHalt(cluster, rollout,
+                        RolloutWarnings.shownIfReadable(client, Views.text(rollout, "id")));
             }
         } else {
             RolloutWarnings.awaitFirstSteps(client, rollouts.get());
@@ -107,7 +107,7 @@ final class UnfreezeCommand implements Callable<Integer> {
         cluster.progress("this freeze no longer holds the rollout of " + Views.text(rollout, "model") + " "
                 + Views.text(rollout, "version") + "; to take it back in all its regions: "
                 + RolloutWarnings.wayBack(rollout));
-        RolloutWarnings.ofPause(cluster, rollout);
+        RolloutWarnings.ofHalt(cluster, rollout, JsonNodes.object());
         RolloutWarnings.ofWaits(cluster, client, rollout);
     }
 

@@ -209,7 +209,7 @@ class FreezeCommandTest {
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, freezes);
 
         assertThat(run("unfreeze", "--models=iris")).isZero();
-        assertThat(told.toString()).contains("is paused; ", "big sale").doesNotContain("this was");
+        assertThat(told.toString()).contains("stays paused; ", "big sale").doesNotContain("this was");
     }
 
     @Test
@@ -220,7 +220,7 @@ class FreezeCommandTest {
                 .answer("POST /v1/freezes/" + ID + "/lift", 200, list());
 
         assertThat(run("unfreeze")).isZero();
-        assertThat(told.toString()).contains("iris v2 is paused", "althing rollout show R1");
+        assertThat(told.toString()).contains("iris v2 stays paused", "althing rollout show R1");
     }
 
     @Test

@@ -81,19 +81,20 @@ class RolloutAbortTest {
         assertThat(run("rollout", "abort", ID).contains("althing alias set")).isEqualTo(advised);
     }
 
-    @Test
-    void a_resume_says_that_the_next_region_has_paused_the_rollout_again() {
+    @ParameterizedTest
+    @CsvSource({"paused, for a new reason", "rolling-back, is being taken back"})
+    void a_resume_says_that_the_rollout_has_not_gone_on_for_long(String state, String words) {
         us.answer("POST /v1/rollouts/" + ID + "/resume", 200, "{\"id\": \"" + ID + "\", \"state\": \"running\"}")
                 .answer("GET /v1/rollouts/" + ID, 200,
                         "{\"rollout\": {\"state\": \"running\"}, \"parts\": [{\"phase\": \"canary\"}]}");
         us.beforeAnswer = () -> {
             if (us.asked.stream().filter(asked -> asked.line().equals("GET /v1/rollouts/" + ID)).count() > 2) {
                 us.answer("GET /v1/rollouts/" + ID, 200,
-                        "{\"rollout\": {\"id\": \"" + ID + "\", \"state\": \"paused\"}}");
+                        "{\"rollout\": {\"id\": \"" + ID + "\", \"state\": \"" + state + "\"}}");
             }
         };
 
-        assertThat(run("rollout", "resume", ID)).contains("is paused; ", "althing rollout show " + ID);
+        assertThat(run("rollout", "resume", ID)).contains(words, "althing rollout show " + ID);
     }
 
     @Test
