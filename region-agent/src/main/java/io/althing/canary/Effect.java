@@ -11,12 +11,17 @@ package io.althing.canary;
  * @param high
  *            upper end, in billionths
  */
-public record Effect(long estimate, long low, long high) {
+public record Effect(double estimate, double low, double high) {
 
     private static final double SCALE = 1e9;
 
     static Effect between(double estimate, double low, double high) {
-        return new Effect(Math.round(estimate * SCALE), Math.round(low * SCALE), Math.round(high * SCALE));
+        return new Effect(billionths(estimate), billionths(low), billionths(high));
+    }
+
+    /** Always finite, since JSON has no infinity. */
+    private static double billionths(double value) {
+        return Double.isFinite(value) && Math.abs(value) > SCALE ? value * SCALE : Math.round(value * SCALE);
     }
 
     /** The estimate as a number. */

@@ -67,6 +67,6 @@ class EarlierSnapshotTest {
         }
 
         assertThat(analysis.evidence().rollback().nanoNats() / 1e9).isGreaterThan(Math.log(1000));
-        assertThat(analysis.evidence().of("latency").effect().orElseThrow().estimate()).isGreaterThan(1_200_000_000L);
+        assertThat(analysis.evidence().of("latency").effect().orElseThrow().estimate()).isGreaterThan(1_200_000_000.0);
     }
 }

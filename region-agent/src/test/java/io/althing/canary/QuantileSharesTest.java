@@ -44,8 +44,8 @@ class QuantileSharesTest {
         }
         check(150, canaryUsers, 150, stableUsers);
 
-        assertThat(range(analysis).low()).isBetween(700_000_000L, 1_000_000_000L);
-        assertThat(range(analysis).high()).isBetween(1_000_000_000L, 1_400_000_000L);
+        assertThat(range(analysis).low()).isBetween(700_000_000.0, 1_000_000_000.0);
+        assertThat(range(analysis).high()).isBetween(1_000_000_000.0, 1_400_000_000.0);
         assertThat(range(CanaryAnalysis.restore(analysis.settings(), analysis.snapshot()))).isEqualTo(range(analysis));
     }
 
@@ -57,7 +57,7 @@ class QuantileSharesTest {
         }
         check(70, 10, 3_000);
 
-        assertThat(range(analysis).low()).isGreaterThan(1_200_000_000L);
+        assertThat(range(analysis).low()).isGreaterThan(1_200_000_000.0);
     }
 
     @ParameterizedTest

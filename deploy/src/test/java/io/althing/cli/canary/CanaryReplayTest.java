@@ -87,6 +87,22 @@ class CanaryReplayTest {
     }
 
     @Test
+    void a_difference_may_be_as_large_as_the_largest_cap() throws Exception {
+        Path policy = Files.writeString(directory.resolve("bytes.yaml"),
+                """
+                        {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {metrics: [
+                         {name: bytes, kind: mean, cap: 1000000000000, bad: increase, promoteWithin: {relative: 0.3}}]}}}""");
+        Path recording = Files.writeString(directory.resolve("traffic.csv"), Recording.HEADER + "\n"
+                + "1,,canary,bytes,1000000000000\n1,,stable,bytes,0\n".repeat(200));
+        StringWriter out = new StringWriter();
+
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(recording.toString(), "--policy",
+                policy.toString());
+
+        assertThat(number(out, "(?m)^bytes .*? [+]([0-9.]+) ")).isCloseTo(1e12, within(2e10));
+    }
+
+    @Test
     void an_slo_that_both_versions_miss_hints_at_no_late_harm() throws Exception {
         Path policy = Files.writeString(directory.resolve("slo.yaml"),
                 """
