@@ -181,6 +181,10 @@ setInterval(show, PAUSE);
 
 // ---- buttons ----
 
+// On a low screen, a refusal lies below the dialog's edge.
+const fault = dialog.querySelector('#ask-fault');
+new MutationObserver(() => { if (fault.textContent) fault.scrollIntoView({block: 'nearest'}); }).observe(fault, {childList: true});
+
 const REFUSALS = {
   401: 'Your sign-in has ended. Sign in again in another tab and press the button once more, or cancel',
   412: 'The rollout has moved on since this page showed it. Cancel, and look again',
@@ -209,7 +213,7 @@ async function renewPreview({post, body}, request) {
   // a refusal gives way to a rollback of what may be somebody's fix, for which the typed reason was not meant
   if (named(now) && !named(what.textContent)) {
     dialog.querySelector('#ask-words').value = '';
-    dialog.querySelector('#ask-fault').textContent = `By now this takes back ${named(now)}. If that version does harm, say why`;
+    fault.textContent = `By now this takes back ${named(now)}. If that version does harm, say why`;
   }
   if (now !== what.textContent) offerVersions({what: now});
   what.textContent = now ?? 'What is served has changed, and this button is no longer offered. Cancel, and look again.';
@@ -232,7 +236,7 @@ function ask(button, reason = '') {
   dialog.querySelector('#ask-ok').className = button.className;
   lock(false);
   dialog.querySelector('#ask-cancel').textContent = 'Cancel';
-  dialog.querySelector('#ask-fault').textContent = '';
+  fault.textContent = '';
   const words = dialog.querySelector('#ask-words');
   words.value = reason;
   words.hidden = words.labels[0].hidden = !button.dataset.field;
@@ -452,7 +456,6 @@ function staying(work) {
 }
 
 async function send() {
-  const fault = dialog.querySelector('#ask-fault');
   const {field, post, seen, method = 'POST'} = pressed.dataset;
   const regions = pressed.dataset.regions && [...dialog.querySelectorAll('#ask-regions :checked')].map(box => box.value);
   if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
@@ -615,7 +618,7 @@ async function begunIn(rollout) {
 
 // The page stands still behind the dialog, so the dialog names a version that the node chose, and regions that may still serve it.
 async function confirmed({result, kept = '', remaining, stays, asked}, request) {
-  const [what, fault] = ['what', 'fault'].map(part => dialog.querySelector(`#ask-${part}`));
+  const what = dialog.querySelector('#ask-what');
   const told = sent === request;
   if (told) {
     if (stays) reopen();
@@ -763,6 +766,6 @@ document.addEventListener('keydown', event => {
   if (!event.repeat) enteredAt = enter ? event.timeStamp : -Infinity;
 });
 dialog.querySelector('#ask-words').addEventListener('input', ({target: {value, maxLength}}) => {
-  if (value.length >= maxLength) dialog.querySelector('#ask-fault').textContent = `A reason ends after ${maxLength} characters; the rest is left out`;
+  if (value.length >= maxLength) fault.textContent = `A reason ends after ${maxLength} characters; the rest is left out`;
 });
 dialog.querySelector('form').addEventListener('submit', event => { event.preventDefault(); send(); });

@@ -56,6 +56,20 @@ class RollOutDialogTest {
         assertThat(browser.value("document.querySelector('#ask-subject').textContent").asText()).isEqualTo("digits v1");
     }
 
+    @Test
+    void a_refusal_is_in_sight_on_a_low_screen() throws Exception {
+        browser.window(390, 180, false);
+        try {
+            browser.value("ask.scrollTop = 0; ask.querySelectorAll(':checked').forEach(box => box.click());" + CONFIRM);
+
+            browser.await(
+                    "(fault => fault.textContent && fault.getBoundingClientRect().bottom <= ask.getBoundingClientRect().bottom)"
+                            + "(document.querySelector('#ask-fault'))");
+        } finally {
+            browser.window(1280, 800, false);
+        }
+    }
+
     /** Each look-up gets the value of this expression, and rollouts are only counted. */
     private static void lookUpGets(String answer) throws Exception {
         browser.value("""
