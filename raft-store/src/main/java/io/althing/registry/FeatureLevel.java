@@ -216,7 +216,10 @@ public final class FeatureLevel {
     /** The refusal at the limit of rollouts names those that are paused. */
     public static final int PAUSED_AT_LIMIT = 44;
 
-    private static final int OF_BUILD = Math.max(PAUSED_AT_LIMIT, CommandRules.newest(Command.class));
+    /** The refusal at the limit of rollouts names no paused one that takes no place. */
+    public static final int PAUSED_WITH_PLACE = 45;
+
+    private static final int OF_BUILD = Math.max(PAUSED_WITH_PLACE, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

@@ -94,6 +94,18 @@ class ManyRequestsTest {
     }
 
     @Test
+    void a_refusal_names_no_paused_rollout_whose_abort_would_make_no_room() {
+        RolloutId frozen = request(1);
+        RolloutId refused = request(2);
+        town.advance(town.rollout(Town.V2), Town.AP);
+        freeze("a1");
+        approve(frozen);
+        town.does(Town.OPERATOR, new Command.PauseRollout(frozen, "a look"));
+
+        assertThat(approve(refused).toString()).contains("too-many-rollouts").doesNotContain("Paused");
+    }
+
+    @Test
     void a_rollout_that_stays_frozen_is_not_said_to_take_the_room_of_a_fix() {
         List<RolloutId> queued = List.of(request(1), request(2));
         town.advance(town.rollout(Town.V2), Town.AP);

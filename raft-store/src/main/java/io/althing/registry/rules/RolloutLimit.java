@@ -69,6 +69,7 @@ final class RolloutLimit {
 
     private static String paused(DecisionContext context) {
         List<String> models = approved(context.state()).filter(rollout -> rollout.state() == Rollout.State.PAUSED)
+                .filter(rollout -> !context.follows(FeatureLevel.PAUSED_WITH_PLACE) || !withoutPlace(context, rollout))
                 .limit(MOST_FROZEN).map(rollout -> rollout.model().value()).toList();
         return models.isEmpty() || !context.follows(FeatureLevel.PAUSED_AT_LIMIT)
                 ? ""
@@ -168,9 +169,11 @@ final class RolloutLimit {
     }
 
     private static long frozenBeforeFirstStep(DecisionContext context) {
-        RegistryState state = context.state();
-        return approved(state).filter(rollout -> !begun(state, rollout) && heldByFreeze(context, rollout))
-                .limit(MOST_FROZEN).count();
+        return approved(context.state()).filter(rollout -> withoutPlace(context, rollout)).limit(MOST_FROZEN).count();
+    }
+
+    private static boolean withoutPlace(DecisionContext context, Rollout rollout) {
+        return !begun(context.state(), rollout) && heldByFreeze(context, rollout);
     }
 
     private static Stream<Rollout> approved(RegistryState state) {
