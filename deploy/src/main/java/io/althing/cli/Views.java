@@ -115,7 +115,9 @@ final class Views {
         TextTable table = new TextTable("REGION", "VERSION", "USERS", "FROM", "TO", "REQUESTED BY", "APPROVED BY",
                 "WHY");
         json.path("items").forEach(p -> table.row(text(p, "region"), text(p, "version"),
-                percent(p.path(p.has("to") ? "highestWeightBasisPoints" : "weightBasisPoints").asInt()),
+                p.has("to")
+                        ? "up to " + percent(p.path("highestWeightBasisPoints").asInt())
+                        : percent(p.path("weightBasisPoints").asInt()),
                 text(p, "from"), orDash(text(p, "to")), text(p, "requestedBy"), orDash(join(p.path("approvedBy"))),
                 text(p, "why")));
         table.print(out, none);
