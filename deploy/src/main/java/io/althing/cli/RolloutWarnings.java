@@ -50,16 +50,21 @@ final class RolloutWarnings {
         }
     }
 
-    /** Warns if the rollout stands still or is taken back, and says whether that is news. */
+    /** Warns if the rollout stands still or has failed somewhere, and says whether that is news. */
     static void ofHalt(ClusterOptions cluster, JsonNode before, JsonNode shown) {
         JsonNode now = shown.has("rollout") ? shown.path("rollout") : before;
         String state = Views.text(now, "state");
+        List<String> left = shown.path("parts").valueStream()
+                .filter(part -> Views.text(part, "phase").equals("rolled-back"))
+                .map(part -> Views.text(part, "region")).toList();
         String news = switch (state) {
             case "paused" -> !Views.text(before, "state").equals(state)
                     ? "has just been paused for a new reason; read that before you answer"
                     : "stays paused; for the reason and how to go on";
-            case "rolling-back", "rolled-back", "aborted" -> "is being taken back; for the reason";
-            default -> "";
+            case "rolling-back", "rolled-back", "recovered", "escalated", "aborted" ->
+                "has failed or was aborted; for the reason";
+            default ->
+                left.isEmpty() ? "" : "has ended without success in " + String.join(", ", left) + "; for the reason";
         };
         if (!news.isEmpty()) {
             cluster.progress(

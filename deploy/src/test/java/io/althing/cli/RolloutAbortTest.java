@@ -82,7 +82,7 @@ class RolloutAbortTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"paused, for a new reason", "rolling-back, is being taken back"})
+    @CsvSource({"paused, for a new reason", "rolling-back, has failed", "running, without success in eu-west"})
     void a_resume_says_that_the_rollout_has_not_gone_on_for_long(String state, String words) {
         us.answer("POST /v1/rollouts/" + ID + "/resume", 200, "{\"id\": \"" + ID + "\", \"state\": \"running\"}")
                 .answer("GET /v1/rollouts/" + ID, 200,
@@ -90,7 +90,8 @@ class RolloutAbortTest {
         us.beforeAnswer = () -> {
             if (us.asked.stream().filter(asked -> asked.line().equals("GET /v1/rollouts/" + ID)).count() > 2) {
                 us.answer("GET /v1/rollouts/" + ID, 200,
-                        "{\"rollout\": {\"id\": \"" + ID + "\", \"state\": \"" + state + "\"}}");
+                        "{\"rollout\": {\"id\": \"" + ID + "\", \"state\": \"" + state
+                                + "\"}, \"parts\": [{\"region\": \"eu-west\", \"phase\": \"rolled-back\"}]}");
             }
         };
 
