@@ -37,7 +37,7 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
 
     private static final Pattern SQL = Pattern
             .compile(
-                    "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]|[≥≤≠]| & |[^\\\\], ++-?[0-9.]++ *+(,|$)|(^|,)[^,=<>:]++:[^,=<>]++(,|$)");
+                    "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]|[≥≤≠]| & |\\\\{2}|[^\\\\], ++-?[0-9.]++ *+(,|$)|(^|,)[^,=<>:]++:[^,=<>]++(,|$)");
 
     private static final Pattern ODD_EXCLUSION = Pattern
             .compile("(?i)!=[^,]*?([^\\p{L}\\p{M}\\p{N}\\s._/:+@,\\\\-]| (and|or) )");

@@ -29,7 +29,8 @@ class SearchTest {
     void conditions_that_are_written_as_for_mlflow_get_a_hint() {
         Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).needsHint(false);
         assertThat(List.of("team='risk'", "team=risk and tier=1", "tier=>1", "tags.team=risk", "team=risk tier>1",
-                "auc≥0.9", "layers=64, 32", "a=1 & b=2", "team:risk", "lr:1e-3", "team=risk, epochs: 2"))
+                "auc≥0.9", "data=\\\\nas", "layers=64, 32", "a=1 & b=2", "team:risk", "lr:1e-3",
+                "team=risk, epochs: 2"))
                 .allMatch(hinted);
         assertThat(List.of("team=risk, tier>=1", "team=search and ads", "image=python:3", "layers=64\\, 32",
                 "ml:team=risk"))
