@@ -330,6 +330,8 @@ def _given(**fields: Any) -> Json:
 def _name(name: str) -> str:
     if isinstance(name, Enum):
         name = name.value
+    if isinstance(name, float):
+        warnings.warn(f"the name {name} is a float, which drops the last zero of one like 2.10; give it as text", stacklevel=2)
     if name is None or not str(name).strip("."):
         raise InvalidInput(f"'{name}' is no name; give that of a model, version or rollout")
     return str(name)

@@ -52,7 +52,8 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Cal
     parts = rollout.raw["parts"]
     arrived = rollout.state in ("succeeded", "monitoring")
     if rollout.state in _FAILED or (arrived and any(part["phase"] == "rolled-back" for part in parts)):
-        raise RolloutFailed(f"{rollout}\n`althing rollout postmortem {rollout.id}` shows why it failed", rollout)
+        shown = "\n".join(lines(rollout, {}, 0))
+        raise RolloutFailed(f"{shown}\n`althing rollout postmortem {rollout.id}` shows why it failed", rollout)
     if not arrived:
         return False
     serving = api.get(f"/v1/models/{rollout.model}/serving?pageSize=1000")["items"]

@@ -427,6 +427,18 @@ class ClientTest(unittest.TestCase):
             self.client.watch("R", timeout=0, progress=None)
         self.assertTrue(str(raised.exception).endswith("us: canary at 5 % (us has not confirmed yet)"), raised.exception)
 
+    def test_a_failure_advises_no_step_against_a_region_that_is_about_to_confirm(self):
+        head = {"id": "R", "model": "pay", "version": "v2", "state": "monitoring", "why": ""}
+        part = {"region": "us", "phase": "rolled-back", "why": "harm", "weightBasisPoints": 0}
+        detail = "us has not confirmed yet; if its agent stays away, that delays the end: althing region absent us --reason TEXT"
+        whole = {"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}}
+        self.client.rollout = lambda _: _records.rollout_of(whole)
+        self.assertRaisesRegex(althing.RolloutFailed, "not confirmed yet; harm", self.client.watch, "R", progress=None)
+
+    def test_a_version_that_yaml_has_read_as_a_float_gets_a_warning(self):
+        with self.assertWarnsRegex(UserWarning, "2.1 is a float"):
+            self.assertRaises(althing.Refused, self.client.version, self.model, 2.10)
+
     def test_a_large_file_is_sent_to_a_node_once(self):
         file = _files.File("weights", "other", os.urandom(1 << 20))
         blocks, sent = file.blocks, []
