@@ -35,13 +35,6 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
 
     private static final Pattern COMMA_IN_VALUE = Pattern.compile("[<>=] *-?\\d+,\\d+ *(,|$)|= *[(\\[][^,)\\]\\\\]*,");
 
-    private static final Pattern SQL = Pattern
-            .compile(
-                    "(?i)= *['\"<>]| (and|or|i?like) .*[=<>']|(^|, *)(tags|params|metrics)\\.|= *+[^,\\s]++ ++[^,\\s=<>]++ *+[=<>]|[≥≤≠]| & |\\\\{2}|[^\\\\], ++-?[0-9.]++ *+(,|$)|(^|,)[^,=<>:]++:[^,=<>]++(,|$)");
-
-    private static final Pattern ODD_EXCLUSION = Pattern
-            .compile("(?i)!=[^,]*?([^\\p{L}\\p{M}\\p{N}\\s._/:+@,\\\\-]| (and|or) )");
-
     public Search {
         wanted = Map.copyOf(wanted);
     }
@@ -78,13 +71,10 @@ public record Search(String path, Map<String, String> wanted, Optional<String> f
                 .filter(item -> !item.isEmpty()).map(item -> Problems.parse(field, item, parser)).toList();
     }
 
-    /**
-     * Whether a condition looks like SQL, as MLflow's searches take it, lacks the comma before the next, or has another sign than ours. Such a slip
-     * finds nothing, but after {@code !=} it finds too much.
-     */
+    /** Whether the list may come from a slip in a condition. One finds nothing, but after {@code !=} it finds too much. */
     public boolean needsHint(boolean found) {
         return Stream.of("tag", "parameter", "metric").map(this::text)
-                .anyMatch(text -> ODD_EXCLUSION.matcher(text).find() || (!found && SQL.matcher(text).find()));
+                .anyMatch(text -> found ? text.contains("!=") : !text.isEmpty());
     }
 
     /** From the beginning of the day {@code since} to the end of the day {@code until}, in UTC. */

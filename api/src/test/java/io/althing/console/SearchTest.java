@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.http.ProblemException;
 import java.util.List;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SearchTest {
     @Test
@@ -25,24 +26,11 @@ class SearchTest {
                 .containsExactly("layers=64,32", "lr<1");
     }
 
-    @Test
-    void conditions_that_are_written_as_for_mlflow_get_a_hint() {
-        Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).needsHint(false);
-        assertThat(List.of("team='risk'", "team=risk and tier=1", "tier=>1", "tags.team=risk", "team=risk tier>1",
-                "auc≥0.9", "data=\\\\nas", "layers=64, 32", "a=1 & b=2", "team:risk", "lr:1e-3",
-                "team=risk, epochs: 2"))
-                .allMatch(hinted);
-        assertThat(List.of("team=risk, tier>=1", "team=search and ads", "image=python:3", "layers=64\\, 32",
-                "ml:team=risk"))
-                .noneMatch(hinted);
-    }
-
-    @Test
-    void a_list_with_matches_gets_the_hint_only_for_an_exclusion_that_excludes_nothing() {
-        Predicate<String> hinted = text -> Search.of("/", List.of("tag"), field -> text).needsHint(true);
-        assertThat(List.of("team!='risk'", "team!=risk and tier=1", "team!=‘risk’", "team!=risk or growth",
-                "team!==risk", "team!=a|b")).allMatch(hinted);
-        assertThat(List.of("team!=risk", "ndcg:10", "team!=risk, ns:x", "lr!=1e-3, tier>=1", "team!=Größe 2"))
-                .noneMatch(hinted);
+    @ParameterizedTest
+    @CsvSource({"team:risk, false, true", "team!=risk or growth, true, true", "team=risk, true, false",
+            "'', false, false"})
+    void the_rules_for_conditions_are_told_wherever_a_slip_could_explain_the_list(String text, boolean found,
+            boolean told) {
+        assertThat(Search.of("/", List.of("tag"), field -> text).needsHint(found)).isEqualTo(told);
     }
 }
