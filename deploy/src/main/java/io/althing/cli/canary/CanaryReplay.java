@@ -94,6 +94,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         if (rule.isEmpty()) {
             SmallLatencies.warnings(chosen, last).forEach(output::progress);
         }
+        checks.capped.warnings().forEach(output::progress);
         analysis.offGrid().ifPresent(output::progress);
         analysis.cutAtZero().ifPresent(output::progress);
         if (checks.rounded > 0) {
@@ -107,6 +108,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
     private final class Checks {
         private final CanaryAnalysis analysis;
         private final RecordedUnits units;
+        private final CappedValues capped;
         private final Set<String> known;
         private final Set<String> rates;
         private final Duration interval;
@@ -123,6 +125,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             this.rates = settings.metrics().stream().filter(m -> m.kind() instanceof MetricKind.Rate)
                     .map(m -> m.name()).collect(Collectors.toSet());
             this.units = new RecordedUnits(analysis, Runtime.getRuntime().maxMemory());
+            this.capped = new CappedValues(settings);
             this.known = settings.metrics().stream().map(m -> m.name()).collect(Collectors.toSet());
             this.judge = rule.map(usual -> usual.judge(settings));
         }
@@ -140,6 +143,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
                 }
                 rounded++;
             }
+            capped.see(row);
             if (shortened.isEmpty() && SHORTENED.matcher(row.unit()).matches()) {
                 shortened = Optional.of(row);
             }

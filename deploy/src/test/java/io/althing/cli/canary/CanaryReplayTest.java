@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import picocli.CommandLine;
 
@@ -100,6 +101,24 @@ class CanaryReplayTest {
                 policy.toString());
 
         assertThat(number(out, "(?m)^bytes .*? [+]([0-9.]+) ")).isCloseTo(1e12, within(2e10));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, true", "200, false"})
+    void a_cap_below_most_values_gets_a_warning(int cap, boolean warned) throws Exception {
+        Path policy = Files.writeString(directory.resolve("revenue.yaml"),
+                """
+                        {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {metrics: [
+                         {name: revenue, kind: mean, cap: %d, bad: decrease, promoteWithin: {relative: 0.3}}]}}}"""
+                        .formatted(cap));
+        Path recording = Files.writeString(directory.resolve("traffic.csv"), Recording.HEADER + "\n"
+                + "1,,canary,revenue,120\n1,,stable,revenue,300\n".repeat(10));
+        StringWriter said = new StringWriter();
+
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
+                .execute(recording.toString(), "--policy", policy.toString());
+
+        assertThat(said.toString().contains("values of revenue are above its cap of " + cap)).isEqualTo(warned);
     }
 
     @Test
