@@ -10,6 +10,7 @@ import time
 import warnings
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import Enum
+from numbers import Real
 from typing import Any
 from urllib.parse import quote
 
@@ -328,10 +329,7 @@ def _given(**fields: Any) -> Json:
 
 
 def _name(name: str) -> str:
-    if isinstance(name, Enum):
-        name = name.value
-    if isinstance(name, float):
-        warnings.warn(f"the name {name} is a float, which drops the last zero of one like 2.10; give it as text", stacklevel=2)
+    name = _values.plain_name(name)
     if name is None or not str(name).strip("."):
         raise InvalidInput(f"'{name}' is no name; give that of a model, version or rollout")
     return str(name)
@@ -389,7 +387,7 @@ def _trimmed(value: Any) -> Any:
 
 def _lineage(model: str, lineage: Mapping[str, Any]) -> Json:
     fields: Json = {name: _trimmed(each) for name, each in _given(**lineage).items()}
-    fields.update({name: _version(model, fields[name]) for name in ("parent", "base") if isinstance(fields.get(name), Version)})
+    fields.update({name: _version(model, fields[name]) for name in ("parent", "base") if isinstance(fields.get(name), (Version, Real))})
     parameters = fields.pop("parameters", {})
     lists: Json = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
     lists = {name: [items] if isinstance(items, (str, Version)) else items for name, items in lists.items()}

@@ -1,13 +1,15 @@
 """Python's, NumPy's, pandas' and PyTorch's values as JSON, without importing any of these libraries."""
 
 import json
+import os
 import re
 import warnings
 from collections.abc import Mapping
 from datetime import date, timedelta
 from decimal import Decimal
 from enum import Enum
-from numbers import Real
+from numbers import Integral, Real
+from pathlib import Path
 from typing import Any
 from uuid import UUID
 
@@ -16,6 +18,15 @@ from ._errors import InvalidInput
 # tolist() would make 0.949999988079071 of 0.95, and nanoseconds of a time
 _LOSSY = ("float32", "float16", "datetime", "timedelta")
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
+
+
+def plain_name(value: Any) -> Any:
+    """The name of a model, version or rollout; warns if YAML or a table has made a number of it."""
+    value = value.value if isinstance(value, Enum) else value
+    if isinstance(value, Real) and not isinstance(value, Integral):
+        words = f"the name {value!s} is a float, which drops the last zero of one like 2.10; give it as text"
+        warnings.warn(words, skip_file_prefixes=(str(Path(__file__).parent) + os.sep,))
+    return value
 
 
 def bare(value: Any) -> Any:

@@ -438,6 +438,9 @@ class ClientTest(unittest.TestCase):
     def test_a_version_that_yaml_has_read_as_a_float_gets_a_warning(self):
         with self.assertWarnsRegex(UserWarning, "2.1 is a float"):
             self.assertRaises(althing.Refused, self.client.version, self.model, 2.10)
+        with self.assertWarnsRegex(UserWarning, "2.1 is a float") as warned:
+            self.assertEqual("2.1", _client._lineage(self.model, {"parent": 2.10})["parent"])
+        self.assertEqual(__file__, warned.filename)
 
     def test_a_large_file_is_sent_to_a_node_once(self):
         file = _files.File("weights", "other", os.urandom(1 << 20))
