@@ -227,11 +227,11 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
 
     private static void end(PrintWriter out, CanarySettings settings, Evidence evidence,
             Map<String, String> differences) {
-        out.printf(Locale.ROOT, "%n%50s%n", "highest evidence at any check");
-        out.printf(Locale.ROOT, "%-20s %14s %14s   %s%n", "metric", "harm, 1 in", "safety, 1 in",
+        out.printf(Locale.ROOT, "%n%52s%n", "highest evidence at any check");
+        out.printf(Locale.ROOT, "%-20s %14s %16s   %s%n", "metric", "harm, 1 in", "safety, 1 in",
                 "effect (95 % at all checks)");
         for (MetricEvidence metric : evidence.metrics()) {
-            out.printf(Locale.ROOT, "%-20s %14s %14s   %s%n", metric.metric(),
+            out.printf(Locale.ROOT, "%-20s %14s %16s   %s%n", metric.metric(),
                     oneIn(Math.max(0,
                             metric.peak().rollback().toDouble() + Math.log(settings.weight(metric.metric())))),
                     metric.promote().isPresent() ? oneIn(metric.peak().promote().toDouble()) : "–",

@@ -104,15 +104,17 @@ class CanaryReplayTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, true", "200, false"})
-    void a_cap_below_most_values_gets_a_warning(int cap, boolean warned) throws Exception {
+    @CsvSource({"100, true", "200, true", "300, false"})
+    void a_cap_below_most_of_one_versions_values_other_than_zero_gets_a_warning(int cap, boolean warned)
+            throws Exception {
         Path policy = Files.writeString(directory.resolve("revenue.yaml"),
                 """
                         {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {metrics: [
                          {name: revenue, kind: mean, cap: %d, bad: decrease, promoteWithin: {relative: 0.3}}]}}}"""
                         .formatted(cap));
         Path recording = Files.writeString(directory.resolve("traffic.csv"), Recording.HEADER + "\n"
-                + "1,,canary,revenue,120\n1,,stable,revenue,300\n".repeat(10));
+                + "1,,canary,revenue,300\n1,,canary,revenue,0\n1,,canary,revenue,0\n".repeat(10)
+                + "1,,stable,revenue,120\n".repeat(90));
         StringWriter said = new StringWriter();
 
         new CommandLine(new CanaryReplay()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
