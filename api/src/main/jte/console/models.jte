@@ -11,7 +11,7 @@
 @template.console.days(search = page.search())
 @template.console.order(search = page.search(), usual = "name")
 <button>Search</button></form>
-@template.console.conditions(search = page.search(), found = !page.lines().isEmpty())
+@template.console.conditions(search = page.search(), found = !page.lines().isEmpty(), refused = !page.fault().isEmpty())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.lines().isEmpty())
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Model</th><th scope="col">Owner</th><th scope="col">Served</th><th scope="col">Latest rollout</th><th scope="col">Created</th></tr></thead><tbody>

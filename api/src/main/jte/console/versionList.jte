@@ -21,7 +21,7 @@
 @template.console.field(label = "Feature set", name = "features", example = "NAME:VERSION", search = page.search())
 @template.console.field(label = "Component", name = "component", example = "MODEL:VERSION", search = page.search())
 </div></details></form>
-@template.console.conditions(search = page.search(), found = !page.versions().isEmpty())
+@template.console.conditions(search = page.search(), found = !page.versions().isEmpty(), refused = !page.fault().isEmpty())
 <p class="note" id="slow" hidden>This search took long, so the page does not renew itself.</p>
 <section>@if(!page.versions().isEmpty())
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">Metrics</th><th scope="col">Parameters</th><th scope="col">Registered</th></tr></thead><tbody>
