@@ -22,7 +22,7 @@ import org.slf4j.Logger;
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_NORMAL_PRIORITY)
 public final class LogSetup extends ContextAwareBase implements Configurator {
-    private static final String LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %-18.18logger{0} %words%n%rEx{8}";
+    private static final String LINE = "%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z', UTC} %-5level %-18logger{0} %words%n%rEx{8}";
 
     /** Libraries that warn of what is ordinary in a replicated group; what a person must know, our own classes say. */
     private static final Map<Level, List<String>> LIBRARIES = Map.of(
