@@ -10,7 +10,6 @@ import time
 import warnings
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import Enum
-from numbers import Real
 from typing import Any
 from urllib.parse import quote
 
@@ -386,8 +385,8 @@ def _trimmed(value: Any) -> Any:
 
 
 def _lineage(model: str, lineage: Mapping[str, Any]) -> Json:
-    fields: Json = {name: _trimmed(each) for name, each in _given(**lineage).items()}
-    fields.update({name: _version(model, fields[name]) for name in ("parent", "base") if isinstance(fields.get(name), (Version, Real))})
+    fields: Json = {name: _values.plain_name(_trimmed(each)) for name, each in lineage.items() if not _values.is_missing(each)}
+    fields.update({name: _version(model, fields[name]) for name in ("parent", "base") if isinstance(fields.get(name), Version)})
     parameters = fields.pop("parameters", {})
     lists: Json = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
     lists = {name: [items] if isinstance(items, (str, Version)) else items for name, items in lists.items()}

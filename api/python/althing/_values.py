@@ -20,8 +20,13 @@ _LOSSY = ("float32", "float16", "datetime", "timedelta")
 _NUMBER = re.compile(r"[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?")
 
 
+def is_missing(value: Any) -> bool:
+    """None, or an empty cell of a table."""
+    return value is None or type(value).__name__ in ("NAType", "NaTType") or (isinstance(value, Real) and value != value)
+
+
 def plain_name(value: Any) -> Any:
-    """The name of a model, version or rollout; warns if YAML or a table has made a number of it."""
+    """A name, such as that of a version or a run; warns if YAML or a table has made a number of it."""
     value = value.value if isinstance(value, Enum) else value
     if isinstance(value, Real) and not isinstance(value, Integral):
         words = f"the name {value!s} is a float, which drops the last zero of one like 2.10; give it as text"

@@ -441,6 +441,11 @@ class ClientTest(unittest.TestCase):
         with self.assertWarnsRegex(UserWarning, "2.1 is a float") as warned:
             self.assertEqual("2.1", _client._lineage(self.model, {"parent": 2.10})["parent"])
         self.assertEqual(__file__, warned.filename)
+        self.assertWarnsRegex(UserWarning, "2.1 is a float", _client._lineage, self.model, {"run": 2.10})
+
+    def test_empty_cells_are_no_lineage(self):
+        cells = {"run": float("nan"), "code": type("NAType", (), {})(), "parent": None, "datasets": float("nan")}
+        self.assertEqual({"parameters": {}}, _client._lineage(self.model, cells))
 
     def test_a_large_file_is_sent_to_a_node_once(self):
         file = _files.File("weights", "other", os.urandom(1 << 20))
