@@ -5,18 +5,26 @@ import io.althing.canary.CanarySettings;
 import io.althing.canary.MetricKind;
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/** Notices a mean whose cap hides most of a version's values, as when they have another unit. Users who buy nothing say nothing about that. */
+/** Tells how much of a mean its cap hides from the verdict, as when values have another unit. */
 final class CappedValues {
+    private static final double TOLERATED = 0.1;
+
     private record Series(String metric, Arm arm) {}
 
-    private final Map<String, BigDecimal> caps = new TreeMap<>();
-    /** The values above the cap, less the other values above 0. */
-    private final Map<Series, Long> lead = new HashMap<>();
+    /** @param above how many values exceed the cap, and {@code cut} by how much in all */
+    private record Sums(double all, double cut, long above) {
+        Sums plus(Sums other) {
+            return new Sums(all + other.all, cut + other.cut, above + other.above);
+        }
+    }
+
+    private final Map<String, BigDecimal> caps = new HashMap<>();
+    private final Map<Series, Sums> sums = new LinkedHashMap<>();
 
     CappedValues(CanarySettings settings) {
         settings.metrics().forEach(metric -> {
@@ -29,18 +37,22 @@ final class CappedValues {
     void see(Recording.Row row) {
         BigDecimal cap = caps.get(row.metric());
         if (cap != null && row.value() > 0) {
-            lead.merge(new Series(row.metric(), row.arm()), row.value() > cap.doubleValue() ? 1L : -1L, Long::sum);
+            double cut = Math.max(0, row.value() - cap.doubleValue());
+            sums.merge(new Series(row.metric(), row.arm()), new Sums(row.value(), cut, cut > 0 ? 1 : 0), Sums::plus);
         }
     }
 
     List<String> warnings() {
-        return caps.entrySet().stream()
-                .filter(cap -> Stream.of(Arm.values())
-                        .anyMatch(arm -> lead.getOrDefault(new Series(cap.getKey(), arm), 0L) > 0))
-                .map(cap -> "warning: apart from zeros, most of a version's values of " + cap.getKey()
-                        + " are above its cap of "
-                        + cap.getValue().stripTrailingZeros().toPlainString()
-                        + " and count as that, so a much worse version can pass; raise the cap, or check the unit")
-                .toList();
+        return sums.entrySet().stream().filter(each -> each.getValue().cut() > TOLERATED * each.getValue().all())
+                .map(each -> warning(each.getKey(), each.getValue())).toList();
+    }
+
+    private String warning(Series series, Sums its) {
+        return String.format(Locale.ROOT,
+                "warning: the cap of %s cuts off %.0f %% of the sum of %s in the %s arm (rows above it: %d), and no verdict sees that"
+                        + " part; unless those are outliers, raise the cap or check the unit",
+                caps.getOrDefault(series.metric(), BigDecimal.ZERO).stripTrailingZeros().toPlainString(),
+                100 * its.cut() / its.all(),
+                series.metric(), series.arm().name().toLowerCase(Locale.ROOT), its.above());
     }
 }

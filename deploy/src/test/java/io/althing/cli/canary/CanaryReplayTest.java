@@ -104,8 +104,8 @@ class CanaryReplayTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, true", "200, true", "300, false"})
-    void a_cap_below_most_of_one_versions_values_other_than_zero_gets_a_warning(int cap, boolean warned)
+    @CsvSource({"100, true", "260, true", "280, false"})
+    void a_cap_that_cuts_off_a_tenth_of_one_versions_sum_gets_a_warning(int cap, boolean warned)
             throws Exception {
         Path policy = Files.writeString(directory.resolve("revenue.yaml"),
                 """
@@ -120,7 +120,7 @@ class CanaryReplayTest {
         new CommandLine(new CanaryReplay()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
                 .execute(recording.toString(), "--policy", policy.toString());
 
-        assertThat(said.toString().contains("values of revenue are above its cap of " + cap)).isEqualTo(warned);
+        assertThat(said.toString().contains("of revenue in the canary arm (rows above it: 10)")).isEqualTo(warned);
     }
 
     @Test
