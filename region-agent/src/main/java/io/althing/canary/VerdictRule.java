@@ -159,7 +159,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 ? "; without rollbackBeyond the whole distribution is compared, not this quantile alone"
                 : "";
         String reason = its.name() + " is worse than allowed (" + seen + brokenSlo(its, counts) + scope
-                + "); were the canary harmless, evidence like this would turn up in fewer than 1 of "
+                + "); were the canary harmless, evidence like this"
+                + (byItself(its) ? "" : ", of all metrics together,") + " would turn up in fewer than 1 of "
                 + harmOneIn() + " rollouts";
         return new Verdict.Rollback(reason, its.name(), its.standing().role() == Standing.Role.CRITICAL);
     }
@@ -207,10 +208,13 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
 
     /** Whether the metric is critical and would fail the analysis if no other showed anything. */
     private boolean criticalByItself(MetricSettings metric) {
-        return metric.standing().role() == Standing.Role.CRITICAL
-                && LogWealth.of(StrictMath.log(settings.weight(metric.name()))
-                        + evidence.of(metric.name()).peak().rollback().toDouble())
-                        .atLeast(bound(settings.alpha().rollback()));
+        return metric.standing().role() == Standing.Role.CRITICAL && byItself(metric);
+    }
+
+    private boolean byItself(MetricSettings metric) {
+        return LogWealth.of(StrictMath.log(settings.weight(metric.name()))
+                + evidence.of(metric.name()).peak().rollback().toDouble())
+                .atLeast(bound(settings.alpha().rollback()));
     }
 
     private String missing(List<String> open, boolean enough) {
