@@ -94,7 +94,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         if (rule.isEmpty()) {
             SmallLatencies.warnings(chosen, last).forEach(output::progress);
         }
-        checks.capped.warnings().forEach(output::progress);
+        checks.units.capped().notes().forEach(output::progress);
         analysis.offGrid().ifPresent(output::progress);
         analysis.cutAtZero().ifPresent(output::progress);
         if (checks.rounded > 0) {
@@ -108,7 +108,6 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
     private final class Checks {
         private final CanaryAnalysis analysis;
         private final RecordedUnits units;
-        private final CappedValues capped;
         private final Set<String> known;
         private final Set<String> rates;
         private final Duration interval;
@@ -125,7 +124,6 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             this.rates = settings.metrics().stream().filter(m -> m.kind() instanceof MetricKind.Rate)
                     .map(m -> m.name()).collect(Collectors.toSet());
             this.units = new RecordedUnits(analysis, Runtime.getRuntime().maxMemory());
-            this.capped = new CappedValues(settings);
             this.known = settings.metrics().stream().map(m -> m.name()).collect(Collectors.toSet());
             this.judge = rule.map(usual -> usual.judge(settings));
         }
@@ -143,7 +141,6 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
                 }
                 rounded++;
             }
-            capped.see(row);
             if (shortened.isEmpty() && SHORTENED.matcher(row.unit()).matches()) {
                 shortened = Optional.of(row);
             }
@@ -151,11 +148,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
                 close();
             }
             current = Optional.of(row.check());
-            if (row.unit().isEmpty()) {
-                analysis.record(row.arm(), row.metric(), row.value());
-            } else {
-                units.see(row);
-            }
+            units.see(row);
         }
 
         Check close() {

@@ -4,55 +4,66 @@ import io.althing.canary.Arm;
 import io.althing.canary.CanarySettings;
 import io.althing.canary.MetricKind;
 import java.math.BigDecimal;
-import java.util.HashMap;
+import java.math.MathContext;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
-/** Tells how much of a mean its cap hides from the verdict, as when values have another unit. */
+/** Tells what a mean's cap hides from the verdicts. Whether that is outliers or harm, only the reader knows. */
 final class CappedValues {
-    private static final double TOLERATED = 0.1;
+    private static final MathContext DIGITS = new MathContext(5);
 
-    private record Series(String metric, Arm arm) {}
-
-    /** @param above how many values exceed the cap, and {@code cut} by how much in all */
-    private record Sums(double all, double cut, long above) {
+    /** @param above how many values exceed the cap */
+    private record Sums(long count, long above, double whole, double capped) {
         Sums plus(Sums other) {
-            return new Sums(all + other.all, cut + other.cut, above + other.above);
+            return new Sums(count + other.count, above + other.above, whole + other.whole, capped + other.capped);
+        }
+
+        String words() {
+            return plain(capped / count) + " in place of " + plain(whole / count) + " (" + above + " of " + count
+                    + " values capped)";
         }
     }
 
-    private final Map<String, BigDecimal> caps = new HashMap<>();
-    private final Map<Series, Sums> sums = new LinkedHashMap<>();
+    private record Mean(double cap, Map<Arm, Sums> arms) {}
+
+    private final Map<String, Mean> means = new LinkedHashMap<>();
 
     CappedValues(CanarySettings settings) {
         settings.metrics().forEach(metric -> {
             if (metric.kind() instanceof MetricKind.Mean mean) {
-                caps.put(metric.name(), mean.cap());
+                means.put(metric.name(), new Mean(mean.cap().doubleValue(), new EnumMap<>(Arm.class)));
             }
         });
     }
 
-    void see(Recording.Row row) {
-        BigDecimal cap = caps.get(row.metric());
-        if (cap != null && row.value() > 0) {
-            double cut = Math.max(0, row.value() - cap.doubleValue());
-            sums.merge(new Series(row.metric(), row.arm()), new Sums(row.value(), cut, cut > 0 ? 1 : 0), Sums::plus);
+    /** A value that is judged. */
+    void see(Arm arm, String metric, double value) {
+        Mean mean = means.get(metric);
+        if (mean != null) {
+            mean.arms().merge(arm,
+                    new Sums(1, value > mean.cap() ? 1 : 0, Math.max(0, value), Math.clamp(value, 0, mean.cap())),
+                    Sums::plus);
         }
     }
 
-    List<String> warnings() {
-        return sums.entrySet().stream().filter(each -> each.getValue().cut() > TOLERATED * each.getValue().all())
-                .map(each -> warning(each.getKey(), each.getValue())).toList();
+    List<String> notes() {
+        return means.entrySet().stream()
+                .filter(each -> each.getValue().arms().values().stream().anyMatch(sums -> sums.above() > 0))
+                .map(each -> each.getKey() + " has values above its cap, so the verdicts saw these means: "
+                        + each.getValue().arms().entrySet().stream()
+                                .map(arm -> arm.getKey().name().toLowerCase(Locale.ROOT) + " " + arm.getValue().words())
+                                .collect(Collectors.joining(", "))
+                        + ". If the part above the cap matters, raise the cap, or check the unit")
+                .toList();
     }
 
-    private String warning(Series series, Sums its) {
-        return String.format(Locale.ROOT,
-                "warning: the cap of %s cuts off %.0f %% of the sum of %s in the %s arm (rows above it: %d), and no verdict sees that"
-                        + " part; unless those are outliers, raise the cap or check the unit",
-                caps.getOrDefault(series.metric(), BigDecimal.ZERO).stripTrailingZeros().toPlainString(),
-                100 * its.cut() / its.all(),
-                series.metric(), series.arm().name().toLowerCase(Locale.ROOT), its.above());
+    private static String plain(double number) {
+        return Double.isFinite(number)
+                ? BigDecimal.valueOf(number).round(DIGITS).stripTrailingZeros().toPlainString()
+                : "infinity";
     }
 }

@@ -22,6 +22,7 @@ final class RecordedUnits {
     private final CanaryAnalysis analysis;
     private final Set<String> metrics;
     private final CountedUnits counted;
+    private final CappedValues capped;
     private final Map<Long, Unit> open = new HashMap<>();
     private long leftOut;
 
@@ -40,10 +41,16 @@ final class RecordedUnits {
     RecordedUnits(CanaryAnalysis analysis, long heap) {
         this.analysis = analysis;
         this.metrics = analysis.settings().metrics().stream().map(MetricSettings::name).collect(Collectors.toSet());
+        this.capped = new CappedValues(analysis.settings());
         this.counted = new CountedUnits((int) Math.clamp(heap / COUNTED_SHARE, 1, MOST_BYTES));
     }
 
+    /** A row without a unit is a user of its own. */
     void see(Recording.Row row) {
+        if (row.unit().isEmpty()) {
+            record(row.arm(), row.metric(), row.value());
+            return;
+        }
         long id = LongSet.hash(row.unit());
         if (counted.contains(key(id, row.metric()))) {
             return;
@@ -65,11 +72,20 @@ final class RecordedUnits {
             if (unit.inBoth) {
                 leftOut += unit.rows;
             } else {
-                unit.values.forEach((metric, value) -> analysis.record(unit.arm, metric, value));
+                unit.values.forEach((metric, value) -> record(unit.arm, metric, value));
             }
             (unit.inBoth ? metrics : unit.values.keySet()).forEach(metric -> counted.add(key(id, metric)));
         });
         open.clear();
+    }
+
+    CappedValues capped() {
+        return capped;
+    }
+
+    private void record(Arm arm, String metric, double value) {
+        analysis.record(arm, metric, value);
+        capped.see(arm, metric, value);
     }
 
     private static long key(long unit, String metric) {

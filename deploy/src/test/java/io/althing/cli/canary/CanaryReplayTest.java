@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,8 +105,8 @@ class CanaryReplayTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, true", "260, true", "280, false"})
-    void a_cap_that_cuts_off_a_tenth_of_one_versions_sum_gets_a_warning(int cap, boolean warned)
+    @CsvSource({"270, true", "300, false"})
+    void a_cap_that_changes_a_judged_value_is_told_with_both_means(int cap, boolean warned)
             throws Exception {
         Path policy = Files.writeString(directory.resolve("revenue.yaml"),
                 """
@@ -114,13 +115,42 @@ class CanaryReplayTest {
                         .formatted(cap));
         Path recording = Files.writeString(directory.resolve("traffic.csv"), Recording.HEADER + "\n"
                 + "1,,canary,revenue,300\n1,,canary,revenue,0\n1,,canary,revenue,0\n".repeat(10)
-                + "1,,stable,revenue,120\n".repeat(90));
+                + "1,ann,stable,revenue,120\n" + "1,ann,stable,revenue,999\n".repeat(90));
         StringWriter said = new StringWriter();
 
         new CommandLine(new CanaryReplay()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
                 .execute(recording.toString(), "--policy", policy.toString());
 
-        assertThat(said.toString().contains("of revenue in the canary arm (rows above it: 10)")).isEqualTo(warned);
+        assertThat(said.toString().contains("canary 90 in place of 100 (10 of 30 values capped)")).isEqualTo(warned);
+        assertThat(said.toString().contains("stable 120 in place of 120 (0 of 1 ")).as("ann counts once")
+                .isEqualTo(warned);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, true", "1, false"})
+    void a_rollback_says_if_no_metric_has_the_evidence_by_itself(int metrics, boolean together) throws Exception {
+        List<String> names = List.of("a", "b", "c").subList(0, metrics);
+        Path policy = Files.writeString(directory.resolve("rates.yaml"),
+                """
+                        {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {metrics: %s}}}"""
+                        .formatted(names.stream().map(
+                                "{name: %s, kind: rate, bad: increase, promoteWithin: {absolute: 0.01}}"::formatted)
+                                .toList()));
+        var rows = new StringBuilder(Recording.HEADER + "\n");
+        for (int check = 1; check <= 100; check++) {
+            for (String name : names) {
+                rows.append((check + ",,canary," + name + ",1\n"))
+                        .append((check + ",,canary," + name + ",0\n").repeat(19))
+                        .append((check + ",,stable," + name + ",0\n").repeat(20));
+            }
+        }
+        StringWriter out = new StringWriter();
+
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(
+                Files.writeString(directory.resolve("traffic.csv"), rows).toString(), "--policy", policy.toString());
+
+        assertThat(out.toString().lines().filter(line -> line.contains("Rollback")).findFirst())
+                .hasValueSatisfying(first -> assertThat(first.contains("all metrics together")).isEqualTo(together));
     }
 
     @Test
