@@ -29,7 +29,7 @@ def plain_name(value: Any) -> Any:
     """A name, such as that of a version or a run; warns if YAML or a table has made a number of it."""
     value = value.value if isinstance(value, Enum) else value
     if isinstance(value, Real) and not isinstance(value, Integral):
-        words = f"the name {value!s} is a float, which drops the last zero of one like 2.10; give it as text"
+        words = f"the name {value!s} is a float, which makes 2.1 of 2.10, and 7.0 of 7; give it as text. In pandas, read the column with dtype=str"
         warnings.warn(words, skip_file_prefixes=(str(Path(__file__).parent) + os.sep,))
     return value
 

@@ -71,11 +71,11 @@ final class LineageOptions {
         }
     }
 
-    /** As Python writes it: parameters may be NaN, and a field that is null is left out. */
+    /** As Python writes it: parameters may be NaN, and a field that is null or NaN, as a table's empty cell, is left out. */
     private static ObjectNode read(Path file) {
         if (!(VersionCommands.jsonWithNaN(file) instanceof ObjectNode fields)) {
             throw UserError.usage(file + " holds no lineage; write an object such as {\"trainer\": \"xgboost\"}");
         }
-        return fields.removeNulls();
+        return fields.removeIf(value -> value.isNull() || (value.isNumber() && Double.isNaN(value.asDouble())));
     }
 }

@@ -24,7 +24,7 @@ class LineageOptionsTest {
     void a_lineage_may_hold_nan_null_numbers_and_line_ends() throws IOException {
         assertThat(
                 read("""
-                        {"parent": null, "run": 1799150000.25, "trainer": 4711, "code": "4f2a\\n", "parameters": {"missing": NaN}}"""))
+                        {"parent": null, "base": NaN, "run": 1799150000.25, "trainer": 4711, "code": "4f2a\\n", "parameters": {"missing": NaN}}"""))
                 .hasToString("""
                         {"run":"1799150000.25","trainer":"4711","code":"4f2a","parameters":{"missing":"NaN"}}""");
     }
