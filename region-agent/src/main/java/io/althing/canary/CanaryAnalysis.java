@@ -9,9 +9,11 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -297,24 +299,23 @@ public final class CanaryAnalysis {
         List<MetricEvidence> all = metrics.values().stream().map(MetricProcess::evidence).toList();
         List<LogWealth> gating = new ArrayList<>();
         List<Long> shares = new ArrayList<>();
-        Optional<String> attributed = Optional.empty();
-        double most = Double.NEGATIVE_INFINITY;
-        for (MetricEvidence metric : all) {
-            MetricSettings its = process(metric.metric()).settings();
-            if (its.gating()) {
-                gating.add(metric.rollback().mixture());
-                shares.add(its.standing().share().movePointRight(9).longValue());
-                double part = StrictMath.log(its.standing().share().doubleValue())
-                        + metric.rollback().mixture().toDouble();
-                if (part > most) {
-                    most = part;
-                    attributed = Optional.of(metric.metric());
-                }
-            }
+        List<MetricEvidence> deciding = all.stream().filter(metric -> process(metric.metric()).settings().gating())
+                .toList();
+        for (MetricEvidence metric : deciding) {
+            gating.add(metric.rollback().mixture());
+            shares.add(share(metric).movePointRight(9).longValue());
         }
         LogWealth rollback = EvidenceCombination.weighted(gating, shares);
-        peak = rollback.atLeast(peak) ? rollback : peak;
-        return new Evidence(checks, all, rollback, peak, attributed);
+        boolean highest = rollback.atLeast(peak);
+        peak = highest ? rollback : peak;
+        return new Evidence(checks, all, rollback, peak, deciding.stream()
+                .max(Comparator.comparingDouble(metric -> StrictMath.log(share(metric).doubleValue())
+                        + (highest ? metric.rollback().mixture() : metric.peak().rollback()).toDouble()))
+                .map(MetricEvidence::metric));
+    }
+
+    private BigDecimal share(MetricEvidence metric) {
+        return process(metric.metric()).settings().standing().share();
     }
 
     private Check.Totals totals() {

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param peak
  *            the largest value of {@code rollback} at any check
  * @param attributed
- *            the gating metric with the largest share × evidence
+ *            the gating metric with the largest share × evidence; once the evidence has fallen from its peak, by each one's highest
  */
 public record Evidence(long check, List<MetricEvidence> metrics, LogWealth rollback, LogWealth peak,
         Optional<String> attributed) {

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,8 @@ import java.util.stream.Collectors;
  * @param recent each metric's counts of the last check, then of its step
  */
 record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals totals, List<MetricCounts> recent) {
+    /** Harmless metrics add a little to the evidence, too; from a tenth on, a reader would ask whose it is. */
+    private static final double NOTICEABLE = StrictMath.log(1.1);
 
     /** One in a thousand: how rarely a sound comparison may be called broken. */
     private static final LogWealth RATIO_BOUND = LogWealth.bound(1_000);
@@ -147,7 +150,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
 
     private Verdict.Rollback rollback() {
         String strongest = evidence.attributed().orElse("");
-        MetricSettings its = settings.metrics().stream().filter(this::criticalByItself).findFirst()
+        MetricSettings its = settings.metrics().stream().filter(this::criticalByItself)
+                .max(Comparator.comparingDouble(this::weightedPeak))
                 .or(() -> settings.metrics().stream().filter(m -> m.name().equals(strongest)).findFirst())
                 .orElse(settings.metrics().get(0));
         MetricCounts counts = counts(its);
@@ -160,7 +164,10 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
                 : "";
         String reason = its.name() + " is worse than allowed (" + seen + brokenSlo(its, counts) + scope
                 + "); were the canary harmless, evidence like this"
-                + (byItself(its) ? "" : ", of all metrics together,") + " would turn up in fewer than 1 of "
+                + (byItself(its) && evidence.peak().toDouble() - weightedPeak(its) < NOTICEABLE
+                        ? ""
+                        : ", of all metrics together,")
+                + " would turn up in fewer than 1 of "
                 + harmOneIn() + " rollouts";
         return new Verdict.Rollback(reason, its.name(), its.standing().role() == Standing.Role.CRITICAL);
     }
@@ -212,9 +219,11 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
     }
 
     private boolean byItself(MetricSettings metric) {
-        return LogWealth.of(StrictMath.log(settings.weight(metric.name()))
-                + evidence.of(metric.name()).peak().rollback().toDouble())
-                .atLeast(bound(settings.alpha().rollback()));
+        return LogWealth.of(weightedPeak(metric)).atLeast(bound(settings.alpha().rollback()));
+    }
+
+    private double weightedPeak(MetricSettings metric) {
+        return StrictMath.log(settings.weight(metric.name())) + evidence.of(metric.name()).peak().rollback().toDouble();
     }
 
     private String missing(List<String> open, boolean enough) {
