@@ -40,6 +40,12 @@ public final class MetricWords {
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
     }
 
+    /** Why an agent would not follow a proof of safety at this check of a recording; empty if it would. */
+    public static Optional<String> doubt(RegionPolicy policy, Check check) {
+        List<AgentStatus.Metric> metrics = EvidenceReport.metrics(policy, check, List.of());
+        return Signals.doubt(metrics).filter(words -> Signals.doubtsUnproven(metrics));
+    }
+
     /** The difference of each metric that has one at this check of a recording, by the metric's name, and without that name. */
     public static Map<String, String> differences(RegionPolicy policy, Check check) {
         var words = new HashMap<String, String>();

@@ -11,6 +11,7 @@ import io.althing.canary.Evidence;
 import io.althing.canary.MetricEvidence;
 import io.althing.canary.MetricKind;
 import io.althing.canary.StepStart;
+import io.althing.canary.Verdict;
 import io.althing.cli.canary.rule.RollbackRule;
 import io.althing.cli.canary.rule.UsualRule;
 import io.althing.cli.options.Output;
@@ -74,7 +75,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         CanarySettings settings = AnalysisSettings.inAnyUnit(chosen);
         var analysis = new CanaryAnalysis(settings);
         analysis.beginStep(new StepStart(0, 0, Instant.EPOCH));
-        var checks = new Checks(analysis, settings, Duration.ofMillis(chosen.analysis().intervalMillis()));
+        var checks = new Checks(analysis, settings, chosen);
         Optional<String> doubt = Recording.read(recording, checks::take);
         Check last = checks.close();
         PrintWriter out = spec.commandLine().getOut();
@@ -110,7 +111,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         private final RecordedUnits units;
         private final Set<String> known;
         private final Set<String> rates;
-        private final Duration interval;
+        private final RegionPolicy chosen;
         private final Optional<RollbackRule> judge;
         private final List<CheckCounts> past = new ArrayList<>();
         private Optional<Long> current = Optional.empty();
@@ -118,9 +119,9 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         private long rounded;
         private Optional<Recording.Row> shortened = Optional.empty();
 
-        Checks(CanaryAnalysis analysis, CanarySettings settings, Duration interval) {
+        Checks(CanaryAnalysis analysis, CanarySettings settings, RegionPolicy chosen) {
             this.analysis = analysis;
-            this.interval = interval;
+            this.chosen = chosen;
             this.rates = settings.metrics().stream().filter(m -> m.kind() instanceof MetricKind.Rate)
                     .map(m -> m.name()).collect(Collectors.toSet());
             this.units = new RecordedUnits(analysis, Runtime.getRuntime().maxMemory());
@@ -155,13 +156,21 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             long number = current.orElseThrow();
             PrintWriter out = spec.commandLine().getOut();
             units.close();
-            now = now.plus(interval);
+            now = now.plusMillis(chosen.analysis().intervalMillis());
             Check check = analysis.closeCheck(now);
             judge.ifPresentOrElse(usual -> {
                 past.add(check.counts());
                 print(out, number, usual.judge(past));
-            }, () -> print(out, number, check));
+            }, () -> print(out, number, check, followed(check)));
             return check;
+        }
+
+        /** An agent takes no step while a metric looks worse than allowed. */
+        private Verdict followed(Check check) {
+            boolean late = Duration.between(Instant.EPOCH, now).compareTo(analysis.settings().maxDuration()) >= 0;
+            return MetricWords.doubt(chosen, check).filter(doubt -> check.verdict() instanceof Verdict.Promote)
+                    .<Verdict>map(doubt -> late ? new Verdict.Inconclusive(doubt) : new Verdict.Continue(doubt))
+                    .orElse(check.verdict());
         }
     }
 
@@ -187,14 +196,14 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         };
     }
 
-    private void print(PrintWriter out, long number, Check check) {
-        String verdict = check.verdict().getClass().getSimpleName();
+    private void print(PrintWriter out, long number, Check check, Verdict followed) {
+        String verdict = followed.getClass().getSimpleName();
         if (!output.json()) {
-            out.printf(Locale.ROOT, "check %-5d %-12s %s%n", number, verdict, check.verdict().reason());
+            out.printf(Locale.ROOT, "check %-5d %-12s %s%n", number, verdict, followed.reason());
             return;
         }
         ObjectNode line = new ObjectMapper().createObjectNode();
-        line.put("check", number).put("verdict", verdict).put("reason", check.verdict().reason());
+        line.put("check", number).put("verdict", verdict).put("reason", followed.reason());
         line.put("rollbackNanoNats", check.evidence().rollback().nanoNats()).put("runningP",
                 check.evidence().runningP());
         ObjectNode metrics = line.putObject("metrics");

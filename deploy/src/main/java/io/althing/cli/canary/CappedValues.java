@@ -14,17 +14,17 @@ import java.util.stream.Collectors;
 
 /** Tells what a mean's cap hides from the verdicts. Whether that is outliers or harm, only the reader knows. */
 final class CappedValues {
-    private static final MathContext DIGITS = new MathContext(5);
+    private static final MathContext DIGITS = new MathContext(3);
 
-    /** @param above how many values exceed the cap */
-    private record Sums(long count, long above, double whole, double capped) {
+    /** @param above how many values exceed the cap, and {@code cut} by how much in all */
+    private record Sums(long count, long above, double cut) {
         Sums plus(Sums other) {
-            return new Sums(count + other.count, above + other.above, whole + other.whole, capped + other.capped);
+            return new Sums(count + other.count, above + other.above, cut + other.cut);
         }
 
-        String words() {
-            return plain(capped / count) + " in place of " + plain(whole / count) + " (" + above + " of " + count
-                    + " values capped)";
+        String words(Arm arm) {
+            return "by " + plain(cut / count) + " in the " + arm.name().toLowerCase(Locale.ROOT) + " arm (" + above
+                    + " of " + count + " values capped)";
         }
     }
 
@@ -44,8 +44,7 @@ final class CappedValues {
     void see(Arm arm, String metric, double value) {
         Mean mean = means.get(metric);
         if (mean != null) {
-            mean.arms().merge(arm,
-                    new Sums(1, value > mean.cap() ? 1 : 0, Math.max(0, value), Math.clamp(value, 0, mean.cap())),
+            mean.arms().merge(arm, new Sums(1, value > mean.cap() ? 1 : 0, Math.max(0, value - mean.cap())),
                     Sums::plus);
         }
     }
@@ -53,11 +52,10 @@ final class CappedValues {
     List<String> notes() {
         return means.entrySet().stream()
                 .filter(each -> each.getValue().arms().values().stream().anyMatch(sums -> sums.above() > 0))
-                .map(each -> each.getKey() + " has values above its cap, so the verdicts saw these means: "
-                        + each.getValue().arms().entrySet().stream()
-                                .map(arm -> arm.getKey().name().toLowerCase(Locale.ROOT) + " " + arm.getValue().words())
-                                .collect(Collectors.joining(", "))
-                        + ". If the part above the cap matters, raise the cap, or check the unit")
+                .map(each -> "over all checks, the cap of " + each.getKey() + " lowered its mean "
+                        + each.getValue().arms().entrySet().stream().map(arm -> arm.getValue().words(arm.getKey()))
+                                .collect(Collectors.joining(" and "))
+                        + ". No verdict saw that part; if it matters, raise the cap, or check the unit")
                 .toList();
     }
 

@@ -106,7 +106,7 @@ class CanaryReplayTest {
 
     @ParameterizedTest
     @CsvSource({"270, true", "300, false"})
-    void a_cap_that_changes_a_judged_value_is_told_with_both_means(int cap, boolean warned)
+    void a_cap_that_changes_a_judged_value_is_told_for_each_arm(int cap, boolean warned)
             throws Exception {
         Path policy = Files.writeString(directory.resolve("revenue.yaml"),
                 """
@@ -121,8 +121,8 @@ class CanaryReplayTest {
         new CommandLine(new CanaryReplay()).setOut(new PrintWriter(said)).setErr(new PrintWriter(said))
                 .execute(recording.toString(), "--policy", policy.toString());
 
-        assertThat(said.toString().contains("canary 90 in place of 100 (10 of 30 values capped)")).isEqualTo(warned);
-        assertThat(said.toString().contains("stable 120 in place of 120 (0 of 1 ")).as("ann counts once")
+        assertThat(said.toString().contains("by 10 in the canary arm (10 of 30 values capped)")).isEqualTo(warned);
+        assertThat(said.toString().contains("by 0 in the stable arm (0 of 1 ")).as("ann counts once")
                 .isEqualTo(warned);
     }
 

@@ -1,0 +1,72 @@
+package io.althing.cli.canary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What a replay says of two rates, of which only errors have to be proven safe. */
+class ReplayedReasonsTest {
+    private final Path directory;
+    private final StringBuilder rows = new StringBuilder(Recording.HEADER + "\n");
+
+    ReplayedReasonsTest(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    /** How many of each arm's 200 users fail. */
+    private void add(int check, String metric, int canary, int stable) {
+        for (int user = 0; user < 200; user++) {
+            rows.append(check + ",,canary," + metric + "," + (user < canary ? 1 : 0) + "\n")
+                    .append(check + ",,stable," + metric + "," + (user < stable ? 1 : 0) + "\n");
+        }
+    }
+
+    private List<String> verdicts(boolean critical) throws IOException {
+        Path policy = Files.writeString(directory.resolve("policy.yaml"),
+                """
+                        {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {metrics: [
+                         {name: errors, kind: rate, bad: increase, critical: %1$s, promoteWithin: {absolute: 0.05}},
+                         {name: refunds, kind: rate, bad: increase, critical: %1$s}]}}}"""
+                        .formatted(critical));
+        var out = new StringWriter();
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(
+                Files.writeString(directory.resolve("traffic.csv"), rows).toString(), "--policy", policy.toString());
+        return out.toString().lines().filter(line -> line.startsWith("check ")).toList();
+    }
+
+    @Test
+    void harm_that_has_faded_is_not_blamed_on_another_metric() throws IOException {
+        for (int check = 1; check <= 40; check++) {
+            add(check, "errors", check == 1 ? 30 : 6, 6);
+            add(check, "refunds", 20, 20);
+        }
+
+        assertThat(verdicts(false)).allMatch(line -> line.contains("errors is worse than allowed"));
+    }
+
+    @Test
+    void of_two_critical_metrics_the_one_with_more_evidence_is_named() throws IOException {
+        add(1, "errors", 40, 5);
+        add(1, "refunds", 120, 20);
+
+        assertThat(verdicts(true).getFirst()).contains("refunds is worse than allowed");
+    }
+
+    @Test
+    void a_metric_that_looks_worse_holds_the_step_as_it_would_in_an_agent() throws IOException {
+        for (int check = 1; check <= 8; check++) {
+            add(check, "errors", 1, 1);
+            add(check, "refunds", 28, 20);
+        }
+
+        assertThat(verdicts(false).getLast()).containsSubsequence("Continue", "refunds", "looks worse than allowed");
+    }
+}
