@@ -69,7 +69,7 @@ class Api:
         chosen = key is not None
         key = _checked(uuid.uuid4() if key is None else key)
         headers = {"Content-Type": "application/json", "Idempotency-Key": key}
-        data = _values.encode(body)
+        data = _values.without_nan(body)
         try:
             return self._in_turn(lambda api, _: self._ask("POST", api + path, headers, data, _DEADLINE_SECONDS), key)
         except (NotFound, NotNow) as error:

@@ -55,7 +55,7 @@ class Client:
     ) -> None:
         """Creates a model. With `if_missing`, one that exists stays as it is."""
         wanted = {"owner": _trimmed(owner), "description": description}
-        wanted = {field: text for field, text in wanted.items() if text}
+        wanted = {field: text for field, text in wanted.items() if not _values.is_missing(text) and text}
         try:
             self._api.post("/v1/models", {"model": _name(model), "description": "", **wanted}, key)
         except AlreadyExists:
@@ -329,7 +329,7 @@ def _given(**fields: Any) -> Json:
 
 def _name(name: str) -> str:
     name = _values.plain_name(name)
-    if name is None or not str(name).strip("."):
+    if _values.is_missing(name) or not str(name).strip("."):
         raise InvalidInput(f"'{name}' is no name; give that of a model, version or rollout")
     return str(name)
 

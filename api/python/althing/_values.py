@@ -28,7 +28,7 @@ def is_missing(value: Any) -> bool:
 def plain_name(value: Any) -> Any:
     """A name, such as that of a version or a run; warns if YAML or a table has made a number of it."""
     value = value.value if isinstance(value, Enum) else value
-    if isinstance(value, Real) and not isinstance(value, Integral):
+    if isinstance(value, Real) and not isinstance(value, Integral) and not is_missing(value):
         words = f"the name {value!s} is a float, which makes 2.1 of 2.10, and 7.0 of 7; give it as text. In pandas, read the column with dtype=str"
         warnings.warn(words, skip_file_prefixes=(str(Path(__file__).parent) + os.sep,))
     return value
@@ -76,6 +76,17 @@ def encode(value: Any) -> bytes:
         return json.dumps(value, default=_converted, separators=(",", ":")).encode()
     except TypeError as error:
         raise InvalidInput(f"a dict cannot be sent ({error}); in an example, give its values as a list") from None
+
+
+def without_nan(body: Mapping[str, Any]) -> bytes:
+    """A request, in which the registry takes no NaN."""
+    data = encode(body)
+    for field, value in json.loads(data).items():
+        try:
+            json.dumps(value, allow_nan=False)
+        except ValueError:
+            raise InvalidInput(f"{field} has a NaN or Infinity, as from a table's empty cell; give a text, or leave it out") from None
+    return data
 
 
 def urgent_reason(reason: str | BaseException) -> str:

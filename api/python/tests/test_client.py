@@ -443,6 +443,11 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(__file__, warned.filename)
         self.assertWarnsRegex(UserWarning, "2.1 is a float", _client._lineage, self.model, {"run": 2.10})
 
+    def test_an_empty_cell_is_no_name_and_no_reason(self):
+        gap = float("nan")
+        self.assertRaisesRegex(althing.InvalidInput, "is no name", self.client.rollback, self.model, gap, reason="harm")
+        self.assertRaisesRegex(althing.InvalidInput, "reason has a NaN", self.client.start_rollout, self.model, "v1", reason=gap)
+
     def test_empty_cells_are_no_lineage(self):
         cells = {"run": float("nan"), "code": type("NAType", (), {})(), "parent": None, "datasets": float("nan")}
         self.assertEqual({"parameters": {}}, _client._lineage(self.model, cells))
