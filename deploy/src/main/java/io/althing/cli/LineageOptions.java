@@ -35,15 +35,30 @@ final class LineageOptions {
     @Option(names = "--base", paramLabel = "VERSION", description = "makes it a micro-version, whose rollback returns to this full version")
     private Optional<VersionId> base = Optional.empty();
 
+    /** The file may be a pipe, which can be read only once. */
+    private Optional<ObjectNode> written = Optional.empty();
+
     Stream<String> warnings() {
-        return parameters.entrySet().stream().filter(parameter -> SEVERAL.matcher(parameter.getValue()).matches())
-                .map(parameter -> "warning: the parameter " + parameter.getKey() + " is '" + parameter.getValue()
-                        + "'; for several parameters, repeat --parameter");
+        Stream<String> floats = TEXTS.stream()
+                .filter(field -> written().path(field).isFloatingPointNumber()
+                        && written().path(field).asDouble() % 1 == 0)
+                .map(field -> "warning: the lineage's " + field + " is the float " + text(written().path(field))
+                        + ", and is taken as that text; write it in quotes");
+        return Stream.concat(floats,
+                parameters.entrySet().stream().filter(parameter -> SEVERAL.matcher(parameter.getValue()).matches())
+                        .map(parameter -> "warning: the parameter " + parameter.getKey() + " is '"
+                                + parameter.getValue()
+                                + "'; for several parameters, repeat --parameter"));
+    }
+
+    private ObjectNode written() {
+        written = written.or(() -> file.map(LineageOptions::read));
+        return written.orElseGet(JsonNodes::object);
     }
 
     /** A field of the wrong kind stays as it is, for the node to refuse. */
     JsonNode json() {
-        ObjectNode told = file.map(LineageOptions::read).orElseGet(JsonNodes::object);
+        ObjectNode told = written().deepCopy();
         JsonNode known = told.path("parameters");
         if (known.isObject() || known.isMissingNode()) {
             ObjectNode all = told.putObject("parameters");

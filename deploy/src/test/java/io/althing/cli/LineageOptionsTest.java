@@ -30,6 +30,15 @@ class LineageOptionsTest {
     }
 
     @Test
+    void a_run_that_a_table_has_made_a_float_gets_a_warning() throws IOException {
+        Path file = Files.writeString(directory.resolve("lineage.json"),
+                "{\"run\": 7.0, \"trainer\": 7, \"code\": \"7.0\"}");
+
+        assertThat(CommandLine.populateCommand(new LineageOptions(), "--lineage", file.toString()).warnings())
+                .singleElement().asString().contains("run is the float 7.0");
+    }
+
+    @Test
     void a_small_number_keeps_its_digits() throws IOException {
         JsonNode lineage = read("""
                 {"parameters": {"rate": 0.0001, "decay": 1.0, "betas": [0.9, 0.0005]}}""");
