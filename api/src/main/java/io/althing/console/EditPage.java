@@ -152,9 +152,9 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
                 .findFirst().map(stage -> stage == DeclaredStage.PRODUCTION ? "Production" : "Staging");
     }
 
-    /** Differs once a deletion would take anything else. */
+    /** Differs once a deletion would take anything else, or somebody has described it otherwise. */
     public String loss() {
         return versions + " " + details.map(known -> known.lastNumber() + " " + known.updatedAt()).orElse("") + " "
-                + aliases + mlflowStage().orElse("");
+                + aliases + mlflowStage().orElse("") + " " + described();
     }
 }

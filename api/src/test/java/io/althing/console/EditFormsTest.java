@@ -161,6 +161,15 @@ class EditFormsTest {
     }
 
     @Test
+    void a_new_tag_holds_up_the_deletion_of_its_model() throws Exception {
+        browser.follow("Delete");
+        region.as(Town.ADMIN).patch("/v1/models/digits", "{\"tags\": {\"keep\": \"do not delete\"}}");
+        browser.type("[name=confirmed]", "digits");
+        browser.press("Delete");
+        browser.await("document.querySelector('form.form [role=alert]')?.textContent.includes('Nothing was deleted')");
+    }
+
+    @Test
     void a_version_is_staged_and_renamed_and_goes_with_its_model() throws Exception {
         browser.follow("v1");
         browser.press("Mark as staged");
