@@ -216,7 +216,9 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                 .orElse(regions.unserved().size() + have.size() == regions.offered().size()
                         ? ""
                         : "Regions try " + name + " as their policies say. ")
-                + (replaced.isEmpty() ? "" : name + " is to replace " + replaced + ". ")
+                + (replaced.isEmpty()
+                        ? ""
+                        : name + " is to replace " + replaced + ", except where you untick a region. ")
                 + (have.isEmpty() ? "" : name + " is already rolled out in " + String.join(", ", have) + ". ")
                 + (regions.unserved().isEmpty()
                         ? ""
