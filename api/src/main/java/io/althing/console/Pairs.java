@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * As many tags, metrics or parameters as fit into a line of a list.
@@ -22,9 +23,16 @@ public record Pairs(List<String> shown, int more) {
 
     /** @param asked what the reader searches for; names in it come first */
     public static Pairs of(Map<String, String> all, String asked) {
-        return new Pairs(all.keySet().stream().sorted(Comparator.comparing(name -> !names(asked, name))).limit(MOST)
+        return new Pairs(all.keySet().stream()
+                .sorted(Comparator.comparing(name -> spellings(name).noneMatch(spelt -> names(asked, spelt))))
+                .limit(MOST)
                 .map(name -> name + "=" + brief(FieldChange.visible(all.getOrDefault(name, "")), LONGEST)).toList(),
                 Math.max(0, all.size() - MOST));
+    }
+
+    /** A condition escapes a comma, and may escape a backslash. */
+    private static Stream<String> spellings(String name) {
+        return Stream.of(name, name.replace(",", "\\,"), name.replace("\\", "\\\\").replace(",", "\\,"));
     }
 
     private static boolean names(String asked, String name) {
