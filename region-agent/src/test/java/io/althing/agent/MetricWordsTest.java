@@ -167,7 +167,7 @@ class MetricWordsTest {
                 BigDecimal.ONE, Optional.empty(), MetricRule.Mode.MINOR);
         var metric = new AgentStatus.Metric(rule,
                 new MetricCounts("error_rate", ArmCounts.rate(9000, 28), ArmCounts.rate(27000, 58)),
-                Optional.of(new Effect(estimate, estimate / 2, 2 * estimate)), true);
+                Optional.of(new Effect(estimate, estimate / 2.0, 2.0 * estimate)), true);
 
         assertThat(MetricWords.figures(Optional.empty(), List.of(metric), Optional.empty()).contains("on average"))
                 .isEqualTo(explained);
