@@ -7,6 +7,7 @@ import io.althing.canary.MetricCounts;
 import io.althing.earlywarning.CheckForest;
 import io.althing.earlywarning.EarlyWarning;
 import io.althing.earlywarning.RequestWatch;
+import io.althing.policy.AnalysisSettings;
 import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -78,8 +79,19 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
      *
      * @param effect the difference between the arms; empty until both were seen
      * @param failed whether its harm is proven; that takes fewer users than a narrow interval
+     * @param negligible the difference of a latency, in milliseconds, below which no margin counts
      */
-    public record Metric(MetricRule rule, MetricCounts counts, Optional<Effect> effect, boolean failed) {}
+    public record Metric(MetricRule rule, MetricCounts counts, Optional<Effect> effect, boolean failed,
+            double negligible) {
+        public Metric(MetricRule rule, MetricCounts counts, Optional<Effect> effect, boolean failed) {
+            this(rule, counts, effect, failed, AnalysisSettings.negligible(rule));
+        }
+
+        /** For a recording, whose latencies have an unknown unit. */
+        Metric inAnyUnit() {
+            return new Metric(rule, counts, effect, failed, 0);
+        }
+    }
 
     /** One check: evidence of harm, the bound it is held against, and the evidence of safety, in nats. */
     public record Point(long check, double logRollback, double bound, double logPromote) {}

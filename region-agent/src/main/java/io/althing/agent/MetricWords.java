@@ -34,7 +34,7 @@ public final class MetricWords {
                 .sorted(Comparator.comparing(MetricWords::decides).thenComparing(AgentStatus.Metric::failed)
                         .thenComparing(Signals::worse)
                         .thenComparing(Signals::large).reversed())
-                .flatMap(metric -> figure(metric, Signals.unsettled(metric)).stream());
+                .flatMap(metric -> figure(metric).stream());
         String all = Stream.concat(caveat.stream(), Stream.concat(seen, more.stream()))
                 .collect(Collectors.joining("; "));
         return all.length() <= LONGEST ? all : all.substring(0, all.lastIndexOf("; ", LONGEST));
@@ -42,25 +42,28 @@ public final class MetricWords {
 
     /** Why an agent would not follow a proof of safety at this check of a recording; empty if it would. */
     public static Optional<String> doubt(RegionPolicy policy, Check check) {
-        List<AgentStatus.Metric> metrics = EvidenceReport.metrics(policy, check, List.of());
+        List<AgentStatus.Metric> metrics = recorded(policy, check);
         return Signals.doubt(metrics).filter(words -> Signals.doubtsUnproven(metrics));
     }
 
     /** The difference of each metric that has one at this check of a recording, by the metric's name, and without that name. */
     public static Map<String, String> differences(RegionPolicy policy, Check check) {
         var words = new HashMap<String, String>();
-        EvidenceReport.metrics(policy, check, List.of())
-                .forEach(metric -> figure(metric, Signals.unsettledInAnyUnit(metric)).ifPresent(
-                        figure -> words.put(metric.rule().name(),
-                                figure.substring(metric.rule().name().length() + 1))));
+        recorded(policy, check).forEach(metric -> figure(metric).ifPresent(
+                figure -> words.put(metric.rule().name(),
+                        figure.substring(metric.rule().name().length() + 1))));
         return words;
     }
 
-    private static Optional<String> figure(AgentStatus.Metric metric, boolean unsettled) {
+    private static List<AgentStatus.Metric> recorded(RegionPolicy policy, Check check) {
+        return EvidenceReport.metrics(policy, check, List.of()).stream().map(AgentStatus.Metric::inAnyUnit).toList();
+    }
+
+    private static Optional<String> figure(AgentStatus.Metric metric) {
         return metric.effect().map(effect -> (Signals.aheadOfInterval(metric)
                 ? estimate(metric.rule(), effect)
                 : difference(metric.rule(), effect))
-                + (unsettled ? ", too few users to tell" : "")
+                + (Signals.unsettled(metric) ? ", too few users to tell" : "")
                 + (Signals.diluted(metric) ? " on average over the whole rollout" : "")
                 + (decides(metric) ? "" : ", shown only"));
     }

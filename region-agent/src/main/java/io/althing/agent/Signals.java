@@ -17,7 +17,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -148,19 +147,10 @@ final class Signals {
         return !metric.failed() && !beyond(metric, 0) && large(metric);
     }
 
-    /** Like {@link #unsettled}, for latencies of an unknown unit, of which no difference is negligible. */
-    static boolean unsettledInAnyUnit(AgentStatus.Metric metric) {
-        return !metric.failed() && !beyond(metric, 0) && large(metric, margin -> written(metric, margin));
-    }
-
     /** Whether the estimate is a loss beyond its margin, or of a tenth where there is none. */
     static boolean large(AgentStatus.Metric metric) {
-        return large(metric, margin -> allowed(metric, margin));
-    }
-
-    private static boolean large(AgentStatus.Metric metric, ToDoubleFunction<Boundary> allowed) {
         double margin = Stream.concat(metric.rule().promoteWithin().stream(), metric.rule().rollbackBeyond().stream())
-                .mapToDouble(allowed).filter(loss -> loss > 0).findFirst().orElse(0);
+                .mapToDouble(each -> allowed(metric, each)).filter(loss -> loss > 0).findFirst().orElse(0);
         double stable = Math.abs(stable(metric));
         boolean harmIsRare = (metric.rule().bad() == MetricRule.Bad.INCREASE) == (stable < 0.5);
         double tenth = metric.rule().kind() == MetricRule.Kind.RATE
@@ -219,7 +209,7 @@ final class Signals {
 
     private static double allowed(AgentStatus.Metric metric, Boundary margin) {
         double written = written(metric, margin);
-        double negligible = AnalysisSettings.negligible(metric.rule());
+        double negligible = metric.negligible();
         return written > 0 && negligible > 0 ? Math.max(written, negligible / level(metric)) : written;
     }
 

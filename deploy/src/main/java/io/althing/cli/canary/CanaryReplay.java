@@ -116,6 +116,8 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         private final List<CheckCounts> past = new ArrayList<>();
         private Optional<Long> current = Optional.empty();
         private Instant now = Instant.EPOCH;
+        /** An analysis that has had its result gets its whole time again. */
+        private Instant promoted = Instant.EPOCH;
         private long rounded;
         private Optional<Recording.Row> shortened = Optional.empty();
 
@@ -167,10 +169,17 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
 
         /** An agent takes no step while a metric looks worse than allowed. */
         private Verdict followed(Check check) {
-            boolean late = Duration.between(Instant.EPOCH, now).compareTo(analysis.settings().maxDuration()) >= 0;
-            return MetricWords.doubt(chosen, check).filter(doubt -> check.verdict() instanceof Verdict.Promote)
-                    .<Verdict>map(doubt -> late ? new Verdict.Inconclusive(doubt) : new Verdict.Continue(doubt))
-                    .orElse(check.verdict());
+            if (!(check.verdict() instanceof Verdict.Promote)) {
+                return check.verdict();
+            }
+            Optional<String> doubt = MetricWords.doubt(chosen, check);
+            if (doubt.isEmpty()) {
+                promoted = now;
+                return check.verdict();
+            }
+            return Duration.between(promoted, now).compareTo(analysis.settings().maxDuration()) < 0
+                    ? new Verdict.Continue(doubt.get())
+                    : new Verdict.Inconclusive("undecided after maxDuration; " + doubt.get());
         }
     }
 

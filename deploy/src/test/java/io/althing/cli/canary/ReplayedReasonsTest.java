@@ -8,11 +8,14 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** What a replay says of two rates, of which only errors have to be proven safe. */
+/** What a replay says of two metrics, of which only errors have to be proven safe. */
 class ReplayedReasonsTest {
     private final Path directory;
     private final StringBuilder rows = new StringBuilder(Recording.HEADER + "\n");
@@ -30,12 +33,16 @@ class ReplayedReasonsTest {
     }
 
     private List<String> verdicts(boolean critical) throws IOException {
-        Path policy = Files.writeString(directory.resolve("policy.yaml"),
+        return verdicts(
                 """
                         {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {metrics: [
                          {name: errors, kind: rate, bad: increase, critical: %1$s, promoteWithin: {absolute: 0.05}},
                          {name: refunds, kind: rate, bad: increase, critical: %1$s}]}}}"""
                         .formatted(critical));
+    }
+
+    private List<String> verdicts(String yaml) throws IOException {
+        Path policy = Files.writeString(directory.resolve("policy.yaml"), yaml);
         var out = new StringWriter();
         new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(
                 Files.writeString(directory.resolve("traffic.csv"), rows).toString(), "--policy", policy.toString());
@@ -58,6 +65,27 @@ class ReplayedReasonsTest {
         add(1, "refunds", 120, 20);
 
         assertThat(verdicts(true).getFirst()).contains("refunds is worse than allowed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {1, 0.001})
+    void a_slower_canary_is_held_whatever_the_unit_of_its_latency(double unit) throws IOException {
+        var random = new Random(1);
+        for (int check = 1; check <= 20; check++) {
+            add(check, "errors", 1, 1);
+            for (int user = 0; user < 20; user++) {
+                rows.append(check + ",,canary,latency_p95," + unit * 200 * Math.exp(0.3 * random.nextGaussian()) + "\n")
+                        .append(check + ",,stable,latency_p95," + unit * 100 * Math.exp(0.3 * random.nextGaussian())
+                                + "\n");
+            }
+        }
+
+        assertThat(verdicts(
+                """
+                        {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {
+                         alpha: {rollback: 0.000001}, metrics: [{name: errors, kind: rate, bad: increase, promoteWithin: {absolute: 0.05}},
+                         {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2}}]}}}"""))
+                .anyMatch(line -> line.contains("looks worse than allowed"));
     }
 
     @Test
