@@ -196,6 +196,8 @@ class Api:
 
 
 def _checked(key: Key) -> str:
+    if _values.is_missing(key):
+        raise InvalidInput(f"the key is {key}, as from a table's empty cell, and would repeat another change; give a text, or None")
     if not re.fullmatch(r"[!-~]{1,128}", str(key)):
         raise InvalidInput(f"the key {str(key)!r} must be of up to 128 ASCII letters, digits and signs, without blanks")
     return str(key)

@@ -391,7 +391,7 @@ def _lineage(model: str, lineage: Mapping[str, Any]) -> Json:
     lists: Json = {name: fields.pop(name) for name in ("datasets", "features", "components") if name in fields}
     lists = {name: [items] if isinstance(items, (str, Version)) else items for name, items in lists.items()}
     lists = {
-        name: sorted(f"{each.model}:{each.version}" if isinstance(each, Version) else _trimmed(each) for each in items)
+        name: sorted((f"{each.model}:{each.version}" if isinstance(each, Version) else _trimmed(each) for each in items), key=str)
         for name, items in lists.items()
     }
     return {**_values.texts(fields), **lists, "parameters": _values.texts(parameters)}

@@ -443,9 +443,10 @@ class ClientTest(unittest.TestCase):
         self.assertEqual(__file__, warned.filename)
         self.assertWarnsRegex(UserWarning, "2.1 is a float", _client._lineage, self.model, {"run": 2.10})
 
-    def test_an_empty_cell_is_no_name_and_no_reason(self):
+    def test_an_empty_cell_is_no_name_key_or_reason(self):
         gap = float("nan")
         self.assertRaisesRegex(althing.InvalidInput, "is no name", self.client.rollback, self.model, gap, reason="harm")
+        self.assertRaisesRegex(althing.InvalidInput, "key is nan", self.client.rollback, self.model, reason="harm", key=gap)
         self.assertRaisesRegex(althing.InvalidInput, "reason has a NaN", self.client.start_rollout, self.model, "v1", reason=gap)
 
     def test_empty_cells_are_no_lineage(self):
