@@ -257,7 +257,15 @@ public final class LocalCluster implements AutoCloseable {
     public void until(String what, Duration patience, BooleanSupplier condition) throws InterruptedException {
         await.until(what, patience, () -> {
             requireAlive();
-            return condition.getAsBoolean();
+            try {
+                return condition.getAsBoolean();
+            } catch (UserError e) {
+                // on a starved machine the nodes lose their quorum for a moment
+                if (e.exitCode() != ExitCode.UNREACHABLE) {
+                    throw e;
+                }
+                return false;
+            }
         });
     }
 

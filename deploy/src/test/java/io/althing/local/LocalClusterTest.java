@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
+import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.files.Trees;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,6 +135,20 @@ class LocalClusterTest {
 
         List<X509Certificate> trusted = PemFiles.certificates(files.authority().resolve("authorities.pem"));
         assertThat(REGIONS).allMatch(region -> files.certificate(region).isOf(trusted));
+    }
+
+    @Test
+    void a_wait_outlasts_a_moment_without_a_quorum() throws Exception {
+        var asked = new AtomicInteger();
+        try (LocalCluster cluster = LocalCluster.prepare("test", files, policies(), line -> {})) {
+            cluster.until("an answer", PATIENCE, () -> {
+                if (asked.incrementAndGet() == 1) {
+                    throw new UserError(ExitCode.UNREACHABLE, "no quorum");
+                }
+                return true;
+            });
+        }
+        assertThat(asked).hasValue(2);
     }
 
     @Test
