@@ -130,7 +130,7 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
         return version.map(VersionEntry::tags).orElse(model.tags());
     }
 
-    /** A digest of what only "Edit" shows. A change of it is a reason to look again before a rename or a deletion. */
+    /** A digest of what only "Edit" shows. A change of it holds up a deletion, and also a rename if the revision has risen. */
     public String described() {
         return Sha256.of(List.of(description(), tags(), model.model().owner()).toString()).value();
     }

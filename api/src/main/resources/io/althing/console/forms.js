@@ -469,7 +469,8 @@ async function requireSameLoss(path) {
   if (status !== 200) throw status ? refusal(status, said) : new Error(`This node gave no answer. ${AGAIN}`);
   const now = (await pageNow()).querySelector('#loss');
   if (now?.dataset.loss !== document.querySelector('#loss').dataset.loss) {
-    throw new Error(`Nothing was deleted: ${now ? 'what would go has changed since you opened the page' : 'the node does not offer this deletion now'}. Reload the page`);
+    throw new Error(`Nothing was deleted: ${now ? 'what would go has changed since you opened the page, or its description, tags or owner have. Press "Cancel", and look at it first'
+      : 'the node does not offer this deletion now. Reload the page'}`);
   }
 }
 
