@@ -44,7 +44,7 @@ public record MetricSettings(String name, MetricKind kind, HarmDirection bad, Li
         return new MetricSettings(name, new MetricKind.Rate(), HarmDirection.INCREASE, limits, Standing.ordinary());
     }
 
-    boolean gating() {
+    public boolean gating() {
         return standing.role() != Standing.Role.DRY_RUN;
     }
 

@@ -80,7 +80,9 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         Check last = checks.close();
         PrintWriter out = spec.commandLine().getOut();
         if (!output.json() && rule.isEmpty()) {
-            end(out, settings, analysis.evidence(), MetricWords.differences(chosen, last));
+            var differences = new HashMap<>(MetricWords.differences(chosen, last));
+            analysis.incomparable().forEach(metric -> differences.put(metric, "its values cannot be compared"));
+            end(out, settings, analysis.evidence(), differences);
         }
         out.flush();
         checks.shortened.ifPresent(row -> output.progress("warning: " + recording + ":" + row.line() + ": unit "
@@ -98,6 +100,11 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         checks.units.capped().notes().forEach(output::progress);
         analysis.offGrid().ifPresent(output::progress);
         analysis.cutAtZero().ifPresent(output::progress);
+        settings.metrics().stream()
+                .filter(metric -> !metric.gating() && analysis.incomparable().contains(metric.name()))
+                .forEach(metric -> output
+                        .progress("the values of " + metric.name() + " cannot be compared: none may be below 0,"
+                                + " and a quantile must be 0 or between 0.0001 and 250000; send them in another unit"));
         if (checks.rounded > 0) {
             output.progress(checks.rounded + " values of rates are neither 0 nor 1: from 0.5 on they counted as 1, else"
                     + " as 0; write a row for each request, not the share of many");
@@ -111,19 +118,19 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         private final RecordedUnits units;
         private final Set<String> known;
         private final Set<String> rates;
-        private final RegionPolicy chosen;
+        private final Duration interval;
+        private final FollowedVerdicts followed;
         private final Optional<RollbackRule> judge;
         private final List<CheckCounts> past = new ArrayList<>();
         private Optional<Long> current = Optional.empty();
         private Instant now = Instant.EPOCH;
-        /** An analysis that has had its result gets its whole time again. */
-        private Instant promoted = Instant.EPOCH;
         private long rounded;
         private Optional<Recording.Row> shortened = Optional.empty();
 
         Checks(CanaryAnalysis analysis, CanarySettings settings, RegionPolicy chosen) {
             this.analysis = analysis;
-            this.chosen = chosen;
+            this.interval = Duration.ofMillis(chosen.analysis().intervalMillis());
+            this.followed = new FollowedVerdicts(chosen, settings);
             this.rates = settings.metrics().stream().filter(m -> m.kind() instanceof MetricKind.Rate)
                     .map(m -> m.name()).collect(Collectors.toSet());
             this.units = new RecordedUnits(analysis, Runtime.getRuntime().maxMemory());
@@ -158,28 +165,13 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             long number = current.orElseThrow();
             PrintWriter out = spec.commandLine().getOut();
             units.close();
-            now = now.plusMillis(chosen.analysis().intervalMillis());
+            now = now.plus(interval);
             Check check = analysis.closeCheck(now);
             judge.ifPresentOrElse(usual -> {
                 past.add(check.counts());
                 print(out, number, usual.judge(past));
-            }, () -> print(out, number, check, followed(check)));
+            }, () -> print(out, number, check, followed.of(check)));
             return check;
-        }
-
-        /** An agent takes no step while a metric looks worse than allowed. */
-        private Verdict followed(Check check) {
-            if (!(check.verdict() instanceof Verdict.Promote)) {
-                return check.verdict();
-            }
-            Optional<String> doubt = MetricWords.doubt(chosen, check);
-            if (doubt.isEmpty()) {
-                promoted = now;
-                return check.verdict();
-            }
-            return Duration.between(promoted, now).compareTo(analysis.settings().maxDuration()) < 0
-                    ? new Verdict.Continue(doubt.get())
-                    : new Verdict.Inconclusive("undecided after maxDuration; " + doubt.get());
         }
     }
 

@@ -42,11 +42,15 @@ class ReplayedReasonsTest {
     }
 
     private List<String> verdicts(String yaml) throws IOException {
+        return said(yaml).lines().filter(line -> line.startsWith("check ")).toList();
+    }
+
+    private String said(String yaml) throws IOException {
         Path policy = Files.writeString(directory.resolve("policy.yaml"), yaml);
         var out = new StringWriter();
-        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).execute(
+        new CommandLine(new CanaryReplay()).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(
                 Files.writeString(directory.resolve("traffic.csv"), rows).toString(), "--policy", policy.toString());
-        return out.toString().lines().filter(line -> line.startsWith("check ")).toList();
+        return out.toString();
     }
 
     @Test
@@ -86,6 +90,32 @@ class ReplayedReasonsTest {
                          alpha: {rollback: 0.000001}, metrics: [{name: errors, kind: rate, bad: increase, promoteWithin: {absolute: 0.05}},
                          {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2}}]}}}"""))
                 .anyMatch(line -> line.contains("looks worse than allowed"));
+    }
+
+    @Test
+    void a_policy_that_asks_for_no_proof_is_not_left_undecided() throws IOException {
+        for (int check = 1; check <= 6; check++) {
+            add(check, "errors", 2, 2);
+        }
+
+        assertThat(verdicts("""
+                {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {
+                 interval: 30m, maxDuration: 2h, metrics: [{name: errors, kind: rate, bad: increase}]}}}""").getLast())
+                .contains("Continue", "would pass");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void values_that_cannot_be_compared_get_no_difference(boolean dryRun) throws IOException {
+        add(1, "errors", 2, 2);
+        rows.append("1,,canary,price,800000\n1,,stable,price,400000\n".repeat(200));
+
+        assertThat(
+                said("""
+                        {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {metrics: [
+                         {name: errors, kind: rate, bad: increase}, {name: price, kind: quantile, quantile: 0.5, bad: increase, dryRun: %s}]}}}"""
+                        .formatted(dryRun)))
+                .contains("its values cannot be compared", "another unit").doesNotContain("x1.00");
     }
 
     @Test

@@ -1,0 +1,49 @@
+package io.althing.cli.canary;
+
+import io.althing.agent.MetricWords;
+import io.althing.canary.CanarySettings;
+import io.althing.canary.Check;
+import io.althing.canary.MetricSettings;
+import io.althing.canary.Verdict;
+import io.althing.registry.RegionPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** What an agent would make of the verdicts on a recording that begins at {@link Instant#EPOCH}. */
+final class FollowedVerdicts {
+    private static final String UNPROVEN = "no metric has a promoteWithin, so nothing is proven safe;"
+            + " a step has enough users and no sign of harm, and would pass after its pause";
+
+    private final RegionPolicy policy;
+    private final CanarySettings settings;
+    /** An analysis that has had its result gets its whole time again. */
+    private Instant lastResult = Instant.EPOCH;
+
+    FollowedVerdicts(RegionPolicy policy, CanarySettings settings) {
+        this.policy = policy;
+        this.settings = settings;
+    }
+
+    /** An agent takes no step while a metric looks worse than allowed. */
+    Verdict of(Check check) {
+        if (!(check.verdict() instanceof Verdict.Promote) && !passesWithoutProof(check)) {
+            return check.verdict();
+        }
+        Optional<String> doubt = MetricWords.doubt(policy, check);
+        if (doubt.isEmpty()) {
+            lastResult = check.closedAt();
+            return check.verdict() instanceof Verdict.Inconclusive ? new Verdict.Continue(UNPROVEN) : check.verdict();
+        }
+        return Duration.between(lastResult, check.closedAt()).compareTo(settings.maxDuration()) < 0
+                ? new Verdict.Continue(doubt.get())
+                : new Verdict.Inconclusive("undecided after maxDuration; " + doubt.get());
+    }
+
+    private boolean passesWithoutProof(Check check) {
+        return (check.verdict() instanceof Verdict.Continue || check.verdict() instanceof Verdict.Inconclusive)
+                && settings.metrics().stream().filter(MetricSettings::gating)
+                        .allMatch(metric -> metric.limits().promoteWithin().isEmpty())
+                && Math.min(check.totals().stepCanary(), check.totals().stepStable()) >= settings.minSampleSize();
+    }
+}
