@@ -132,7 +132,8 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
 
     /** A digest of what only "Edit" shows. A change of it holds up a deletion, and also a rename if the revision has risen. */
     public String described() {
-        return Sha256.of(List.of(description(), tags(), model.model().owner()).toString()).value();
+        return Sha256.of(List.of(description(), tags(), version.isPresent() ? "" : model.model().owner()).toString())
+                .value();
     }
 
     public long revision() {
