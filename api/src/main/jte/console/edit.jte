@@ -5,7 +5,7 @@
 !{var name = page.versionName().orElse(page.modelName());}
 !{var aliases = String.join(", ", page.aliases());}
 @template.console.layout(layout = page.layout(), content = @`
-<h1>${page.act().label()} <a href="/console${page.path()}">${page.modelName()}@if(page.version().isPresent()) ${name}@endif</a></h1>
+<h1>${page.act().label()} <a href="/console${page.path()}">${page.modelName()}@if(page.version().isPresent()) ${name}@endif</a>@if(page.model().title().isPresent()) <small>${page.model().title().get()}</small>@endif</h1>
 @if(!page.layout().registers())<p>This needs the role operator for ${page.layout().modelNames()}@if(page.version().isEmpty() && page.act() != EditPage.Act.EDIT), or admin if the model has had a rollout@endif. Ask an operator, or an administrator for a token: <code>althing token issue YOU --role operator</code></p>
 @elseif(page.refusal().isPresent())<section class="needs"><h2>Not possible now</h2><p>${page.refusal().get()}</p></section>
 @else

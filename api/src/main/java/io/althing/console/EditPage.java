@@ -156,6 +156,6 @@ public record EditPage(PageLayout layout, Act act, ModelEntry model, Optional<Ve
     /** Differs once a deletion would take anything else, or somebody has described it otherwise. */
     public String loss() {
         return versions + " " + details.map(known -> known.lastNumber() + " " + known.updatedAt()).orElse("") + " "
-                + aliases + mlflowStage().orElse("") + " " + described();
+                + aliases + mlflowStage().orElse("") + " " + described() + created();
     }
 }
