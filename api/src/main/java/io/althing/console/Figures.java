@@ -118,12 +118,8 @@ public record Figures(String region, String verdict, String reason, List<String>
         List<Metric> metrics = new ArrayList<>();
         analysis.path("metrics").forEach(metric -> metrics.add(new Metric(metric.path("name").asText(),
                 Arm.of(metric, "canary"), Arm.of(metric, "stable"),
-                difference(metric, false),
-                difference(metric, true)
-                        + (metric.path("difference").path("tooFewUsers").asBoolean() ? tooFew(metric) : "")
-                        + (totalsDiffer(metric)
-                                ? "; the totals say otherwise, as when harm began late or both versions failed for a while"
-                                : ""),
+                metric.has("distortion") ? "–" : difference(metric, false),
+                metric.has("distortion") ? metric.path("distortion").asText() : range(metric),
                 !metric.path("mode").asText().equals("dry-run"))));
         return new Figures(region,
                 agent.withoutCanary(analysis.path("model").asText())
@@ -133,6 +129,14 @@ public record Figures(String region, String verdict, String reason, List<String>
                 analysis.path("signals").propertyStream()
                         .map(signal -> signal.getKey().replace('-', ' ') + ": " + signal.getValue().asText()).toList(),
                 metrics, chart(analysis.path("path")));
+    }
+
+    private static String range(JsonNode metric) {
+        return difference(metric, true)
+                + (metric.path("difference").path("tooFewUsers").asBoolean() ? tooFew(metric) : "")
+                + (totalsDiffer(metric)
+                        ? "; the totals say otherwise, as when harm began late or both versions failed for a while"
+                        : "");
     }
 
     private static String difference(JsonNode metric, boolean range) {

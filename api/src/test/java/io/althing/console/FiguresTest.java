@@ -39,6 +39,17 @@ class FiguresTest {
     }
 
     @Test
+    void a_wrong_difference_gives_way_to_its_cause() throws IOException {
+        String agent = """
+                {"analyses": [{"rollout": "%s", "metrics": [{"kind": "mean", "distortion": "values below 0",
+                  "difference": {"estimate": 7, "low": 6, "high": 8}}]}]}""".formatted(ROLLOUT);
+
+        assertThat(Figures.of(List.of(new JsonMapper().readTree(agent)), ROLLOUT).getFirst().metrics().getFirst()
+                .toString())
+                .contains("values below 0").doesNotContain("7", "6");
+    }
+
+    @Test
     void a_signal_is_shown_with_its_name() throws IOException {
         String agent = """
                 {"analyses": [{"rollout": "%s", "signals": {"drift": "age has moved"}}]}""".formatted(ROLLOUT);

@@ -59,7 +59,18 @@ public final class MetricWords {
         return EvidenceReport.metrics(policy, check, List.of()).stream().map(AgentStatus.Metric::inAnyUnit).toList();
     }
 
+    /** What stands in place of a difference that is wrong; empty if it is right. */
+    static Optional<String> distortion(AgentStatus.Metric metric) {
+        return Optional.of(metric.rule().kind() == MetricRule.Kind.QUANTILE
+                ? "cannot be measured: a version's quantile is not between 0.0001 and 250000"
+                : "cannot be measured: values below 0 count as 0").filter(words -> metric.distorted());
+    }
+
     private static Optional<String> figure(AgentStatus.Metric metric) {
+        if (metric.distorted()) {
+            return distortion(metric)
+                    .map(words -> metric.rule().name() + " " + words + (decides(metric) ? "" : ", shown only"));
+        }
         return metric.effect().map(effect -> (Signals.aheadOfInterval(metric)
                 ? estimate(metric.rule(), effect)
                 : difference(metric.rule(), effect))

@@ -104,6 +104,7 @@ public final class StatusPage {
                     .put("bad", word(metric.rule().bad()));
             arm(its.putObject("canary"), metric.counts().canary());
             arm(its.putObject("stable"), metric.counts().stable());
+            MetricWords.distortion(metric).ifPresent(words -> its.put("distortion", words));
             double cap = MetricWords.cap(metric.rule());
             metric.effect().ifPresent(effect -> its.putObject("difference")
                     .put("estimate", Math.clamp(effect.estimateValue(), -cap, cap))

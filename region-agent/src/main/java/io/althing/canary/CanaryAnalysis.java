@@ -246,10 +246,6 @@ public final class CanaryAnalysis {
         return MetricDoubts.offGrid(metrics.values());
     }
 
-    public List<String> incomparable() {
-        return MetricDoubts.incomparable(metrics.values());
-    }
-
     /** The metric's source only guesses at values above this: nothing proves safety while the canary lies there. Not part of a snapshot. */
     public void ceiling(String metric, double value) {
         process(metric).ceiling(value);
@@ -300,7 +296,7 @@ public final class CanaryAnalysis {
 
     /** The evidence as of the last closed check. */
     public Evidence evidence() {
-        List<MetricEvidence> all = metrics.values().stream().map(MetricDoubts::evidence).toList();
+        List<MetricEvidence> all = metrics.values().stream().map(MetricProcess::evidence).toList();
         List<LogWealth> gating = new ArrayList<>();
         List<Long> shares = new ArrayList<>();
         List<MetricEvidence> deciding = all.stream().filter(metric -> process(metric.metric()).settings().gating())

@@ -29,6 +29,15 @@ final class EffectSize {
         stableSpread += weight * weight / stable;
     }
 
+    /** The difference for which the interval is to be narrowest, in grid units. */
+    static double planned(Limits limits, Scale scale, Cells past) {
+        if (limits.promoteWithin().orElse(Threshold.ZERO) instanceof Threshold.Absolute a && a.value().signum() > 0) {
+            double cap = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
+            return a.value().doubleValue() / cap;
+        }
+        return StrictMath.sqrt(Past.of(past, scale).variance()) / 10;
+    }
+
     /**
      * @param totals
      *            the counts of all closed checks, for the variances

@@ -3,6 +3,7 @@ package io.althing.canary;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.stream.Stream;
 
 /**
  * Notices a quantile that lies off its grid. Values there count in the nearest cell, which makes the arms look more alike than they are:
@@ -33,13 +34,23 @@ final class GridEdges {
     boolean hideHarm(Cells closed, Cells open) {
         Arm high = bad == HarmDirection.INCREASE ? Arm.CANARY : Arm.STABLE;
         Arm low = bad == HarmDirection.INCREASE ? Arm.STABLE : Arm.CANARY;
+        return tooHigh(high, closed, open) || tooLow(low, closed, open);
+    }
+
+    /** Whether either arm's quantile lies off the grid, so that their ratio is wrong. */
+    boolean exceeded(Cells closed, Cells open) {
+        return Stream.of(Arm.values()).anyMatch(arm -> tooHigh(arm, closed, open) || tooLow(arm, closed, open));
+    }
+
+    private boolean tooHigh(Arm arm, Cells closed, Cells open) {
         int top = scale.cells() - 1;
-        boolean tooHigh = closed.of(high)[top] + open.of(high)[top] > (1 - quantile)
-                * (closed.total(high) + open.total(high));
-        long bottom = closed.of(low)[0] + open.of(low)[0];
-        boolean tooLow = bottom >= quantile * (closed.total(low) + open.total(low))
+        return closed.of(arm)[top] + open.of(arm)[top] > (1 - quantile) * (closed.total(arm) + open.total(arm));
+    }
+
+    private boolean tooLow(Arm arm, Cells closed, Cells open) {
+        long bottom = closed.of(arm)[0] + open.of(arm)[0];
+        return bottom > 0 && bottom >= quantile * (closed.total(arm) + open.total(arm))
                 && below[Arm.CANARY.ordinal()] + below[Arm.STABLE.ordinal()] > NEGLIGIBLE * bottom;
-        return tooHigh || (bottom > 0 && tooLow);
     }
 
     void save(DataOutput out) throws IOException {

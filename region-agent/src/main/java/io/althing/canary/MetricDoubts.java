@@ -1,12 +1,11 @@
 package io.althing.canary;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The metrics whose values cannot be taken as they are. */
+/** The gating metrics whose values cannot be taken as they are. */
 final class MetricDoubts {
     private MetricDoubts() {}
 
@@ -20,24 +19,6 @@ final class MetricDoubts {
         return gating(metrics, MetricProcess::offGrid).reduce((one, next) -> one + " and of " + next)
                 .map(names -> "the quantile of " + names + " is not between 0.0001 and 250000, where values"
                         + " can be compared; send them in another unit, and none below 0");
-    }
-
-    /** Also those of a dry run. */
-    static List<String> incomparable(Collection<MetricProcess> metrics) {
-        return metrics.stream().filter(MetricDoubts::incomparable).map(metric -> metric.settings().name()).toList();
-    }
-
-    private static boolean incomparable(MetricProcess metric) {
-        return metric.offGrid() || metric.cut();
-    }
-
-    /** A dry run holds no step up, so nothing else would tell that its difference means nothing. */
-    static MetricEvidence evidence(MetricProcess metric) {
-        MetricEvidence its = metric.evidence();
-        return metric.settings().gating() || !incomparable(metric)
-                ? its
-                : new MetricEvidence(its.metric(), its.rollback(), its.promote(), its.peak(), Optional.empty(),
-                        its.bySlo());
     }
 
     /** The name of the first whose labels arrive more often for one version. */

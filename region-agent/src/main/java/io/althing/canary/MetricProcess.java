@@ -286,7 +286,8 @@ final class MetricProcess {
         var peak = new MetricEvidence.Peak(rollback.peak(),
                 promote.map(MixtureProcess::peak).orElse(LogWealth.ONE));
         return new MetricEvidence(settings.name(), rollback.wealth(), promote.map(MixtureProcess::wealth), peak,
-                effect(), rollback.laterStrandLeads());
+                effect(), rollback.laterStrandLeads(),
+                cut() || edges.filter(grid -> grid.exceeded(totals, open)).isPresent());
     }
 
     /** The probability that the canary's rate or mean is the better one. */
@@ -298,7 +299,7 @@ final class MetricProcess {
     private Optional<Effect> effect() {
         return settings.kind() instanceof MetricKind.Quantile q
                 ? new QuantileEffect(q.quantile().doubleValue(), scale).effect(compared())
-                : effect.effect(paired, scale, planned(), settings.bad());
+                : effect.effect(paired, scale, EffectSize.planned(settings.limits(), scale, past), settings.bad());
     }
 
     private Cells compared() {
@@ -307,15 +308,6 @@ final class MetricProcess {
 
     private List<ProportionalPools> pools() {
         return Stream.concat(Stream.of(rollback), promote.stream()).flatMap(braid -> braid.pools().stream()).toList();
-    }
-
-    private double planned() {
-        if (settings.limits().promoteWithin().orElse(Threshold.ZERO) instanceof Threshold.Absolute a
-                && a.value().signum() > 0) {
-            double cap = scale instanceof Scale.Linear linear ? linear.high() - linear.low() : 1;
-            return a.value().doubleValue() / cap;
-        }
-        return StrictMath.sqrt(Past.of(past, scale).variance()) / 10;
     }
 
     void save(DataOutput out) throws IOException {

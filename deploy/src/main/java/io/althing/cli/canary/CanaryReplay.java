@@ -80,9 +80,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         Check last = checks.close();
         PrintWriter out = spec.commandLine().getOut();
         if (!output.json() && rule.isEmpty()) {
-            var differences = new HashMap<>(MetricWords.differences(chosen, last));
-            analysis.incomparable().forEach(metric -> differences.put(metric, "its values cannot be compared"));
-            end(out, settings, analysis.evidence(), differences);
+            end(out, settings, analysis.evidence(), MetricWords.differences(chosen, last));
         }
         out.flush();
         checks.shortened.ifPresent(row -> output.progress("warning: " + recording + ":" + row.line() + ": unit "
@@ -100,11 +98,6 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         checks.units.capped().notes().forEach(output::progress);
         analysis.offGrid().ifPresent(output::progress);
         analysis.cutAtZero().ifPresent(output::progress);
-        settings.metrics().stream()
-                .filter(metric -> !metric.gating() && analysis.incomparable().contains(metric.name()))
-                .forEach(metric -> output
-                        .progress("the values of " + metric.name() + " cannot be compared: none may be below 0,"
-                                + " and a quantile must be 0 or between 0.0001 and 250000; send them in another unit"));
         if (checks.rounded > 0) {
             output.progress(checks.rounded + " values of rates are neither 0 nor 1: from 0.5 on they counted as 1, else"
                     + " as 0; write a row for each request, not the share of many");
@@ -130,7 +123,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
         Checks(CanaryAnalysis analysis, CanarySettings settings, RegionPolicy chosen) {
             this.analysis = analysis;
             this.interval = Duration.ofMillis(chosen.analysis().intervalMillis());
-            this.followed = new FollowedVerdicts(chosen, settings);
+            this.followed = new FollowedVerdicts(chosen, analysis);
             this.rates = settings.metrics().stream().filter(m -> m.kind() instanceof MetricKind.Rate)
                     .map(m -> m.name()).collect(Collectors.toSet());
             this.units = new RecordedUnits(analysis, Runtime.getRuntime().maxMemory());
@@ -212,6 +205,9 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             ObjectNode node = metrics.putObject(metric.metric());
             node.put("rollbackNanoNats", metric.rollback().mixture().nanoNats());
             metric.promote().ifPresent(promote -> node.put("promoteNanoNats", promote.mixture().nanoNats()));
+            if (metric.distorted()) {
+                node.put("distorted", true);
+            }
             metric.effect().ifPresent(e -> node.put("effect", e.estimateValue()).put("effectLow", e.lowValue())
                     .put("effectHigh", e.highValue()));
         }

@@ -1,6 +1,7 @@
 package io.althing.cli.canary;
 
 import io.althing.agent.MetricWords;
+import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
 import io.althing.canary.MetricSettings;
@@ -12,28 +13,32 @@ import java.util.Optional;
 
 /** What an agent would make of the verdicts on a recording that begins at {@link Instant#EPOCH}. */
 final class FollowedVerdicts {
-    private static final String UNPROVEN = "no metric has a promoteWithin, so nothing is proven safe;"
-            + " a step has enough users and no sign of harm, and would pass after its pause";
+    private static final String UNPROVEN = "no metric has a promoteWithin, so a step would pass after its pause, with nothing proven safe";
 
     private final RegionPolicy policy;
+    private final CanaryAnalysis analysis;
     private final CanarySettings settings;
     /** An analysis that has had its result gets its whole time again. */
     private Instant lastResult = Instant.EPOCH;
 
-    FollowedVerdicts(RegionPolicy policy, CanarySettings settings) {
+    FollowedVerdicts(RegionPolicy policy, CanaryAnalysis analysis) {
         this.policy = policy;
-        this.settings = settings;
+        this.analysis = analysis;
+        this.settings = analysis.settings();
     }
 
-    /** An agent takes no step while a metric looks worse than allowed. */
+    /** An agent takes no step while a metric looks worse than allowed, or has values that could hide harm. */
     Verdict of(Check check) {
         if (!(check.verdict() instanceof Verdict.Promote) && !passesWithoutProof(check)) {
             return check.verdict();
         }
-        Optional<String> doubt = MetricWords.doubt(policy, check);
+        Optional<String> doubt = analysis.cutAtZero().or(analysis::offGrid).or(() -> MetricWords.doubt(policy, check));
         if (doubt.isEmpty()) {
             lastResult = check.closedAt();
-            return check.verdict() instanceof Verdict.Inconclusive ? new Verdict.Continue(UNPROVEN) : check.verdict();
+            String reason = check.verdict().reason();
+            return check.verdict() instanceof Verdict.Inconclusive
+                    ? new Verdict.Continue(UNPROVEN + reason.substring(reason.indexOf("; ")))
+                    : check.verdict();
         }
         return Duration.between(lastResult, check.closedAt()).compareTo(settings.maxDuration()) < 0
                 ? new Verdict.Continue(doubt.get())

@@ -12,6 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -101,21 +102,23 @@ class ReplayedReasonsTest {
         assertThat(verdicts("""
                 {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {
                  interval: 30m, maxDuration: 2h, metrics: [{name: errors, kind: rate, bad: increase}]}}}""").getLast())
-                .contains("Continue", "would pass");
+                .contains("Continue", "would pass", "evidence of harm");
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void values_that_cannot_be_compared_get_no_difference(boolean dryRun) throws IOException {
-        add(1, "errors", 2, 2);
-        rows.append("1,,canary,price,800000\n1,,stable,price,400000\n".repeat(200));
+    @CsvSource({"true, 800000, 1", "true, 200000, 1", "false, 800000, 300"})
+    void values_that_cannot_be_compared_get_no_difference(boolean dryRun, int canary, int checks) throws IOException {
+        for (int check = 1; check <= checks; check++) {
+            add(check, "errors", 2, 2);
+            rows.append((check + ",,canary,price," + canary + "\n" + check + ",,stable,price,400000\n").repeat(200));
+        }
 
         assertThat(
                 said("""
                         {apiVersion: althing.io/v1, kind: RegionPolicy, metadata: {region: eu-west}, spec: {analysis: {metrics: [
                          {name: errors, kind: rate, bad: increase}, {name: price, kind: quantile, quantile: 0.5, bad: increase, dryRun: %s}]}}}"""
                         .formatted(dryRun)))
-                .contains("its values cannot be compared", "another unit").doesNotContain("x1.00");
+                .contains("cannot be measured").doesNotContain(" x0.", " x1.", "would pass");
     }
 
     @Test
