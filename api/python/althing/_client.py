@@ -167,9 +167,11 @@ class Client:
                 )
             _pause(start)
             try:
-                version, trouble = version_of(self._api.get(path, patient=time.monotonic() < end)), ""
+                version, trouble = _files.same_files(version, version_of(self._api.get(path, patient=time.monotonic() < end))), ""
             except Unavailable:
                 trouble = ", when a region last answered"
+            except NotFound as error:
+                raise AlthingError(f"{name} was registered, but has been deleted or renamed since") from error
             except (Refused, InvalidInput) as error:
                 raise AlthingError(f"{name} is registered, but whether it is ready cannot be read: {error}") from error
             late = time.monotonic() >= end

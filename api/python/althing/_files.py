@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import Any, BinaryIO
 
 from . import _onnx
-from ._errors import InvalidInput
-from ._records import Json
+from ._errors import AlthingError, InvalidInput
+from ._records import Json, Version
 
 _LARGEST = 4 << 30
 _BLOCK = 1 << 18
@@ -163,3 +163,11 @@ def _beside(model: Path | bytes, name: str) -> Path:
             " was sent. If it belongs to the model, copy it beside the model"
         )
     return weights
+
+
+def same_files(known: Version, read: Version) -> Version:
+    """`read`, unless somebody has deleted the version and registered other files under its name."""
+    ours, theirs = ({file["digest"] for file in each.raw.get("artifacts", [])} for each in (known, read))
+    if ours != theirs:
+        raise AlthingError(f"{known.model} {known.version} was registered, but is the name of a version with other files by now")
+    return read

@@ -8,6 +8,7 @@ import io.althing.client.ApiResponse;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -71,6 +72,9 @@ final class ReadyVersion {
             } catch (UserError e) {
                 late = System.nanoTime() - start >= patience.toNanos();
                 limit.met(e);
+                if (e instanceof ApiProblemException said && said.problem().type().equals("not-found")) {
+                    throw said.saying(name + " was registered, but has been deleted or renamed since");
+                }
                 if (e.exitCode() != ExitCode.UNREACHABLE
                         && !(e instanceof ApiProblemException said && said.problem().saysNothing())) {
                     throw new UserError(ExitCode.REFUSED,
@@ -81,6 +85,15 @@ final class ReadyVersion {
                         + (e instanceof ApiProblemException said ? said.problem().title() : e.text()) + ")";
             }
         }
+        if (!digests(version).equals(digests(registered))) {
+            throw new UserError(ExitCode.REFUSED,
+                    name + " was registered, but is the name of a version with other files by now;"
+                            + " see `althing version show " + name + "`");
+        }
         return version;
+    }
+
+    private static Set<String> digests(JsonNode version) {
+        return Set.copyOf(version.path("artifacts").findValuesAsText("digest"));
     }
 }

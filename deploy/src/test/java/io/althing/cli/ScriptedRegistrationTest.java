@@ -103,6 +103,17 @@ class ScriptedRegistrationTest {
     }
 
     @Test
+    void a_version_that_is_deleted_or_replaced_during_the_wait_is_not_taken_for_ours() throws IOException {
+        region.answer(VERSION, 404, "{\"type\": \"https://althing.io/problems/not-found\"}");
+        assertThat(register("--wait", "-o", "json")).isEqualTo(1);
+        assertThat(err.toString()).contains("deleted or renamed").doesNotContain("registered-not-ready");
+
+        region.answer(VERSION, 200, "{\"ready\": true, \"artifacts\": [{\"digest\": \"another\"}]}");
+        assertThat(register("--wait")).isEqualTo(1);
+        assertThat(err.toString()).contains("with other files");
+    }
+
+    @Test
     void a_timeout_without_a_wait_is_refused_before_anything_is_sent() throws IOException {
         assertThat(register("--timeout=5")).isEqualTo(2);
         assertThat(register("--wait", "--timeout=-1")).isEqualTo(2);
