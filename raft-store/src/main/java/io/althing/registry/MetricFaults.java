@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 
 /** What is wrong with metrics whose numbers are each in their range: fields that do not fit each other. */
 public final class MetricFaults {
+    public static final String DIFFERENT_WINDOWS = "different labelWindows";
     private static final String METRICS = "spec.analysis.metrics";
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,63}");
     private static final Boundary NO_HARM = new Boundary.Absolute(BigDecimal.ZERO);
@@ -39,7 +40,7 @@ public final class MetricFaults {
             one.boundaries();
         }
         if (metrics.stream().flatMap(m -> m.labelWindowMillis().stream()).distinct().count() > 1) {
-            faults.add(new FieldFault(METRICS, "different labelWindows",
+            faults.add(new FieldFault(METRICS, DIFFERENT_WINDOWS,
                     "must all be the same: a request is judged once, when all its labels had time to come"));
         }
         if (!metrics.isEmpty() && metrics.stream().allMatch(m -> m.mode() == MetricRule.Mode.DRY_RUN)) {

@@ -12,6 +12,7 @@ import io.althing.registry.Boundary;
 import io.althing.registry.GitCommit;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.MetricNames;
+import io.althing.registry.MetricFaults;
 import io.althing.registry.MetricRule;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -200,12 +201,19 @@ public final class PolicyFile {
         return faults;
     }
 
+    /** A file's fault quotes the file in place of the fault's value, which here has the subject. */
+    private static String problem(FieldFault fault) {
+        return fault.value().equals(MetricFaults.DIFFERENT_WINDOWS)
+                ? "their labelWindows " + fault.problem()
+                : fault.problem();
+    }
+
     private static Result region(YamlDocument document, List<RegionPolicy> others, Blob file) {
         return read(document, PolicySchema.region(), Layers::region, (fields, effective) -> {
             RegionPolicy policy = RegionPolicyReader.read(fields, others);
             var faults = new ArrayList<PolicyFault>();
             for (FieldFault fault : PolicyRules.ownFaults(policy)) {
-                faults.add(document.faultAt(written(document, fault.field()), fault.problem()));
+                faults.add(document.faultAt(written(document, fault.field()), problem(fault)));
             }
             faults.addAll(directions(document, policy.analysis().metrics()));
             faults.addAll(ratios(document, policy.analysis().metrics()));

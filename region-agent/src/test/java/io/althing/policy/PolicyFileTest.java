@@ -222,6 +222,7 @@ class PolicyFileTest {
             {name: bought, kind: rate, bad: decrease, rollbackBeyond: {ratio: 1.2}} | rollbackBeyond.ratio | 0.8 for a fifth less
             {name: accuracy, kind: rate, bad: increase, labelWindow: 1m} | bad | write decrease
             {name: error_rate, kind: rate, bad: decrease} | bad | write increase
+            {name: a, kind: rate, bad: decrease, labelWindow: 1m}, {name: b, kind: rate, bad: decrease, labelWindow: 2m} | | their labelWindows
             """)
     void metrics_whose_fields_do_not_fit_each_other_are_refused(String metric, String field, String problem) {
         List<PolicyFault> faults = faults(
