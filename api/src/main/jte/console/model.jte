@@ -52,7 +52,7 @@
 @endif
 <section aria-labelledby="versions"><div class="heading"><h2 id="versions">Versions</h2><div class="edits"><a class="button" href="/console/versions?model=${page.model().name().value()}">Search versions</a><a class="button" href="/console/models/${page.model().name().value()}/register">New version</a></div></div>
 @if(page.choice().isPresent())@template.console.versionChoice(choice = page.choice().get())@endif
-@if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet. Press "New version", or run <code>althing version register ${page.model().name().value()} v1 FILE.onnx</code></p>@else
+@if(page.versions().isEmpty() && page.unread().isEmpty())<p class="empty">None yet. Press "New version", or run <code>althing version register ${page.model().name().value()} VERSION FILE.onnx</code></p>@else
 @if(metrics.more())<p class="note">This table has five of the metrics. A version's page and "Compare" have all; "Search versions" shows those that you name.</p>@endif
 <div class="wide"><table class="stacked versions"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">State</th><th scope="col">Serves in</th>
 @for(String metric : metrics.names())<th scope="col">@template.console.metricName(name = metric)</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>

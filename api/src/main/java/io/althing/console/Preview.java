@@ -208,7 +208,10 @@ record Preview(RegistryState state, Actor reader) {
         return regions.isEmpty()
                 ? ""
                 : " When the rollout is resumed, " + regions + " will leave it"
-                        + (endedRollouts(resumed, "").isEmpty() ? "." : ", and it will end.");
+                        + (endedRollouts(resumed, "").isEmpty() ? "." : ", and it will end.")
+                        + events(resumed, Event.VersionQuarantined.class)
+                                .map(bad -> " That will quarantine " + bad.version() + ".").distinct()
+                                .collect(Collectors.joining());
     }
 
     private String broken(ModelName model, Outcome.Accepted accepted) {
