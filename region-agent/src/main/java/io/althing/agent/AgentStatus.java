@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.Team;
+import io.althing.canary.Distortion;
 import io.althing.canary.Effect;
 import io.althing.canary.MetricCounts;
 import io.althing.earlywarning.CheckForest;
@@ -79,18 +80,18 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
      *
      * @param effect the difference between the arms; empty until both were seen
      * @param failed whether its harm is proven; that takes fewer users than a narrow interval
-     * @param distorted whether values were counted as others, so that the effect is wrong
+     * @param distortion why the effect is wrong, if it is
      * @param negligible the difference of a latency, in milliseconds, below which no margin counts
      */
     public record Metric(MetricRule rule, MetricCounts counts, Optional<Effect> effect, boolean failed,
-            boolean distorted, double negligible) {
+            Optional<Distortion> distortion, double negligible) {
         public Metric(MetricRule rule, MetricCounts counts, Optional<Effect> effect, boolean failed) {
-            this(rule, counts, effect, failed, false, AnalysisSettings.negligible(rule));
+            this(rule, counts, effect, failed, Optional.empty(), AnalysisSettings.negligible(rule));
         }
 
         /** For a recording, whose latencies have an unknown unit. */
         Metric inAnyUnit() {
-            return new Metric(rule, counts, effect, failed, distorted, 0);
+            return new Metric(rule, counts, effect, failed, distortion, 0);
         }
     }
 

@@ -58,7 +58,7 @@ final class EvidenceReport {
                 .map(rule -> new AgentStatus.Metric(rule, ofStep.stream()
                         .filter(step -> rule.kind() == MetricRule.Kind.QUANTILE && step.metric().equals(rule.name()))
                         .findFirst().orElse(counts), check.evidence().of(rule.name()).effect(),
-                        failed(policy, rule, check), check.evidence().of(rule.name()).distorted(),
+                        failed(policy, rule, check), check.evidence().of(rule.name()).distortion(),
                         AnalysisSettings.negligible(rule))))
                 .toList();
     }

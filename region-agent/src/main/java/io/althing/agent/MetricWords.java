@@ -61,13 +61,15 @@ public final class MetricWords {
 
     /** What stands in place of a difference that is wrong; empty if it is right. */
     static Optional<String> distortion(AgentStatus.Metric metric) {
-        return Optional.of(metric.rule().kind() == MetricRule.Kind.QUANTILE
-                ? "cannot be measured: a version's quantile is not between 0.0001 and 250000"
-                : "cannot be measured: values below 0 count as 0").filter(words -> metric.distorted());
+        return metric.distortion().map(cause -> "cannot be measured: " + switch (cause) {
+            case BELOW_ZERO -> "values below 0 count as 0";
+            case OFF_GRID -> "a version's quantile is not between 0.0001 and 250000";
+            case ABOVE_CEILING -> "the canary's is above the last latency bucket";
+        });
     }
 
     private static Optional<String> figure(AgentStatus.Metric metric) {
-        if (metric.distorted()) {
+        if (metric.distortion().isPresent()) {
             return distortion(metric)
                     .map(words -> metric.rule().name() + " " + words + (decides(metric) ? "" : ", shown only"));
         }

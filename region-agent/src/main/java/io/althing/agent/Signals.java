@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.canary.Distortion;
 import io.althing.canary.Effect;
 import io.althing.canary.Level;
 import io.althing.earlywarning.CheckForest;
@@ -86,6 +87,7 @@ final class Signals {
         for (AgentStatus.Metric metric : metrics) {
             MetricRule rule = metric.rule();
             boolean surely = rule.mode() != MetricRule.Mode.DRY_RUN
+                    && !metric.distortion().equals(Optional.of(Distortion.BELOW_ZERO))
                     && metric.effect().filter(effect -> loss(rule, surest(rule, effect)) > 0).isPresent();
             if (surely) {
                 double allowed = allowed(metric);
@@ -115,7 +117,10 @@ final class Signals {
     /** The first metric that is worse than allowed even at the better end of its interval, for people. */
     static Optional<String> doubt(List<AgentStatus.Metric> metrics) {
         List<String> all = gatingAndWorse(metrics)
-                .map(metric -> MetricWords.difference(metric.rule(), metric.effect().get())).toList();
+                .map(metric -> metric.distortion().isPresent()
+                        ? metric.rule().name()
+                        : MetricWords.difference(metric.rule(), metric.effect().get()))
+                .toList();
         return Optional.of(String.join(" and ", all) + (all.size() == 1 ? " looks" : " look")
                 + " worse than allowed, and more users are needed to be sure").filter(words -> !all.isEmpty());
     }

@@ -3,6 +3,7 @@ package io.althing.canary;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +16,7 @@ final class GridEdges {
     private final Scale scale;
     private final double quantile;
     private final HarmDirection bad;
-    /** Values below the grid, other than 0. */
+    /** The step's values below the grid, other than 0. */
     private final long[] below = new long[Arm.values().length];
 
     GridEdges(Scale scale, double quantile, HarmDirection bad) {
@@ -51,6 +52,10 @@ final class GridEdges {
         long bottom = closed.of(arm)[0] + open.of(arm)[0];
         return bottom > 0 && bottom >= quantile * (closed.total(arm) + open.total(arm))
                 && below[Arm.CANARY.ordinal()] + below[Arm.STABLE.ordinal()] > NEGLIGIBLE * bottom;
+    }
+
+    void clear() {
+        Arrays.fill(below, 0);
     }
 
     void save(DataOutput out) throws IOException {

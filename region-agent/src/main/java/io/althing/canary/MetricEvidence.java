@@ -19,11 +19,11 @@ import java.util.Optional;
  *            the difference seen, if both arms were
  * @param bySlo
  *            whether the slo gives more evidence of harm than the comparison with stable
- * @param distorted
- *            whether values were counted as others, so that the effect is wrong; evidence of harm stays valid
+ * @param distortion
+ *            why the effect is wrong, if it is
  */
 public record MetricEvidence(String metric, ComponentWealth rollback, Optional<ComponentWealth> promote, Peak peak,
-        Optional<Effect> effect, boolean bySlo, boolean distorted) {
+        Optional<Effect> effect, boolean bySlo, Optional<Distortion> distortion) {
 
     /**
      * Running maxima of the two mixtures; a running p-value is their inverse.

@@ -116,9 +116,9 @@ final class MetricProcess {
         return mean.filter(counter -> counter.cut(totals, open)).isPresent();
     }
 
-    /** Whether a quantile lies off the grid, where harm would not show. */
+    /** Whether the step's quantile lies off the grid, where harm would not show. */
     boolean offGrid() {
-        return edges.filter(grid -> grid.hideHarm(totals, open)).isPresent();
+        return edges.filter(grid -> grid.hideHarm(step, open)).isPresent();
     }
 
     void ceiling(double value) {
@@ -127,7 +127,11 @@ final class MetricProcess {
 
     /** Whether values were counted as others, which makes the arms look alike. A proof of safety made of them would outlast their correction. */
     private boolean distorted() {
-        return offGrid() || cut() || ceiling.stream().anyMatch(most -> Level
+        return offGrid() || cut() || aboveCeiling();
+    }
+
+    private boolean aboveCeiling() {
+        return ceiling.stream().anyMatch(most -> Level
                 .of(settings.kind(), ofStep().plus(form.counts(open)).canary()).orElse(0) > most);
     }
 
@@ -249,6 +253,7 @@ final class MetricProcess {
         open.clear();
         step.clear();
         quantiles.ifPresent(StepQuantiles::clear);
+        edges.ifPresent(GridEdges::clear);
         Arrays.fill(openReturned, 0);
         Arrays.fill(stepReturned, 0);
         newShare();
@@ -287,7 +292,7 @@ final class MetricProcess {
                 promote.map(MixtureProcess::peak).orElse(LogWealth.ONE));
         return new MetricEvidence(settings.name(), rollback.wealth(), promote.map(MixtureProcess::wealth), peak,
                 effect(), rollback.laterStrandLeads(),
-                cut() || edges.filter(grid -> grid.exceeded(totals, open)).isPresent());
+                Distortion.of(cut(), edges.filter(grid -> grid.exceeded(step, open)).isPresent(), aboveCeiling()));
     }
 
     /** The probability that the canary's rate or mean is the better one. */

@@ -205,7 +205,7 @@ public final class CanaryReplay implements java.util.concurrent.Callable<Integer
             ObjectNode node = metrics.putObject(metric.metric());
             node.put("rollbackNanoNats", metric.rollback().mixture().nanoNats());
             metric.promote().ifPresent(promote -> node.put("promoteNanoNats", promote.mixture().nanoNats()));
-            if (metric.distorted()) {
+            if (metric.distortion().isPresent()) {
                 node.put("distorted", true);
             }
             metric.effect().ifPresent(e -> node.put("effect", e.estimateValue()).put("effectLow", e.lowValue())
