@@ -4,7 +4,6 @@ import contextlib
 import io
 import math
 import os
-import re
 import sys
 import time
 import warnings
@@ -16,7 +15,7 @@ from urllib.parse import quote
 from . import _examples, _files, _labels, _values, _watch
 from ._api import LARGE_BYTES, Api, Key
 from ._cluster import Cluster
-from ._errors import AlreadyExists, AlthingError, InvalidInput, NotFound, Refused, RolloutFailed, TimedOut, Unavailable
+from ._errors import AlreadyExists, AlthingError, InvalidInput, NotFound, Refused, RolloutFailed, TimedOut, Unavailable, explained
 from ._records import Json, Rollback, Rollout, Version, printable, rollout_of, version_of
 
 _POLL_SECONDS = 0.5
@@ -122,7 +121,7 @@ class Client:
         try:
             registered = version_of(self._api.post(path + "/versions", body, key))
         except Refused as error:
-            error.args = (_explained(error, body, key),)
+            error.args = (explained(error, body, key),)
             raise
         supplied = {self._api.node} if self._gather(holders) else set()
         return self._ready(registered, holders, supplied, seconds) if wait else registered
@@ -195,6 +194,9 @@ class Client:
     ) -> Rollout:
         """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
         body = _given(model=_name(model), version=_version(model, version), regions=_regions(regions), reason=reason)
+        if isinstance(version, Version):
+            with self._api.before_change(key):
+                _files.same_files(version, self.version(model, version))
         started = self._api.post("/v1/rollouts", body, key)
         for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
             _warn_of_change(words, stacklevel=2)
@@ -363,20 +365,6 @@ def _regions(regions: Iterable[str] | None) -> list[str] | None:
 def _pause(start: float) -> None:
     """A long wait asks less often."""
     time.sleep(min(4 * _POLL_SECONDS, max(_POLL_SECONDS, (time.monotonic() - start) / 10)))
-
-
-def _explained(refusal: Refused, registration: Json, key: Key | None) -> str:
-    if refusal.type == "request-id-reused":
-        return (
-            f"the key {key!r} was used for another change, or with other files, examples, metrics or lineage. Two exports of"
-            " one model can differ, so keep the file, and its name. Use the earlier version, or register this one under another name and key"
-        )
-    # the registry counts them in the order of their names
-    place = re.fullmatch(r"(metrics|lineage\.parameters)\[(\d+)\]", refusal.field)
-    if not place:
-        return str(refusal)
-    names = sorted(registration["metrics"] if place[1] == "metrics" else registration["lineage"]["parameters"])
-    return str(refusal).replace(refusal.field, f"{place[1]}[{names[int(place[2])][:80]!r}]")
 
 
 def _trimmed(value: Any) -> Any:

@@ -78,3 +78,17 @@ def refusal(problem: Mapping[str, Any]) -> Refused:
     remedy = ". Make a new Client with a valid token, as Client(token=...) or in ALTHING_TOKEN" if problem["status"] == 401 else ""
     detail = re.sub(r"add --regions (\S+)$", lambda option: f"add regions={option[1].split(',')}", str(problem["detail"]))
     return kind("\n".join(map(printable, f"{detail}{remedy}".split("\n"))), problem)
+
+
+def explained(refusal: Refused, registration: Mapping[str, Any], key: object) -> str:
+    if refusal.type == "request-id-reused":
+        return (
+            f"the key {key!r} was used for another change, or with other files, examples, metrics or lineage. Two exports of"
+            " one model can differ, so keep the file, and its name. Use the earlier version, or register this one under another name and key"
+        )
+    # the registry counts them in the order of their names
+    place = re.fullmatch(r"(metrics|lineage\.parameters)\[(\d+)\]", refusal.field)
+    if not place:
+        return str(refusal)
+    names = sorted(registration["metrics"] if place[1] == "metrics" else registration["lineage"]["parameters"])
+    return str(refusal).replace(refusal.field, f"{place[1]}[{names[int(place[2])][:80]!r}]")

@@ -449,11 +449,11 @@ class ClientTest(unittest.TestCase):
         self.assertRaisesRegex(althing.InvalidInput, "key is nan", self.client.rollback, self.model, reason="harm", key=gap)
         self.assertRaisesRegex(althing.InvalidInput, "reason has a NaN", self.client.start_rollout, self.model, "v1", reason=gap)
 
-    def test_a_wait_takes_no_other_files_for_its_own(self):
+    def test_no_other_files_are_rolled_out_than_those_of_the_version_given(self):
         self.client.create_model(self.model)
         ours = self.client.register(self.model, "e9", CLASSIFIER, examples=EXAMPLES)
         pending = {**ours.raw, "ready": False, "artifacts": [{"digest": "another"}]}
-        self.assertRaisesRegex(althing.AlthingError, "other files", _files.same_files, _records.version_of(pending), ours)
+        self.assertRaisesRegex(althing.AlthingError, "other files", self.client.start_rollout, self.model, _records.version_of(pending))
 
     def test_empty_cells_are_no_lineage(self):
         cells = {"run": float("nan"), "code": type("NAType", (), {})(), "parent": None, "datasets": float("nan")}

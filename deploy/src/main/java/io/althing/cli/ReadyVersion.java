@@ -41,6 +41,7 @@ final class ReadyVersion {
         // only an answer from after the time is up ends the wait: sending the files again may take long
         boolean late = patience.isZero();
         while (!version.path("ready").asBoolean()) {
+            requireSameFiles(name, registered, version);
             String holders = "verified in " + Views.orNone(Views.join(version.path("verifiedIn")));
             if (late) {
                 throw new UserError(ExitCode.REFUSED, name + " is registered, but not ready after "
@@ -85,12 +86,16 @@ final class ReadyVersion {
                         + (e instanceof ApiProblemException said ? said.problem().title() : e.text()) + ")";
             }
         }
-        if (!digests(version).equals(digests(registered))) {
+        requireSameFiles(name, registered, version);
+        return version;
+    }
+
+    private static void requireSameFiles(String name, JsonNode registered, JsonNode now) {
+        if (!digests(now).equals(digests(registered))) {
             throw new UserError(ExitCode.REFUSED,
                     name + " was registered, but is the name of a version with other files by now;"
                             + " see `althing version show " + name + "`");
         }
-        return version;
     }
 
     private static Set<String> digests(JsonNode version) {

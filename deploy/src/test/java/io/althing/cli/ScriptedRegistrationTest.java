@@ -108,8 +108,8 @@ class ScriptedRegistrationTest {
         assertThat(register("--wait", "-o", "json")).isEqualTo(1);
         assertThat(err.toString()).contains("deleted or renamed").doesNotContain("registered-not-ready");
 
-        region.answer(VERSION, 200, "{\"ready\": true, \"artifacts\": [{\"digest\": \"another\"}]}");
-        assertThat(register("--wait")).isEqualTo(1);
+        region.answer(VERSION, 200, "{\"ready\": false, \"artifacts\": [{\"digest\": \"another\"}]}");
+        assertThat(register("--wait", "--timeout=20")).isEqualTo(1);
         assertThat(err.toString()).contains("with other files");
     }
 
