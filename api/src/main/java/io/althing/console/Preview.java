@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 record Preview(RegistryState state, Actor reader) {
     private static final String REASON = "a preview";
     /** Begins the effect of a rollback that the registry would refuse. */
+    static final String QUARANTINES = " That will quarantine ";
     static final String REFUSED = " As of now, this would be refused: ";
     /** Ends the sentence about regions that a rollback cannot move. */
     static final String NO_OTHER = ", for want of another good version.";
@@ -123,7 +124,7 @@ record Preview(RegistryState state, Actor reader) {
                         + back.map(event -> kept(event, regions, accepted)).orElse("")
                         + endedMonitorings(model, accepted) + endedRollouts(accepted, "")
                         + Departures.words(this, model, accepted, regions)
-                        + broken(model, accepted)
+                        + broken(model, accepted) + (regions.isEmpty() ? "" : quarantines(accepted))
                         + (version.isEmpty() && moves.isEmpty() && served(model) ? ANOTHER : "");
             }
         };
@@ -185,7 +186,7 @@ record Preview(RegistryState state, Actor reader) {
         return outcome(new Command.StopServing(model, regions, REASON)) instanceof Outcome.Accepted accepted
                 ? (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions"))
                         + Departures.words(this, model, accepted, regions)
-                        + broken(model, accepted)
+                        + broken(model, accepted) + quarantines(accepted)
                 : "";
     }
 
@@ -208,10 +209,14 @@ record Preview(RegistryState state, Actor reader) {
         return regions.isEmpty()
                 ? ""
                 : " When the rollout is resumed, " + regions + " will leave it"
-                        + (endedRollouts(resumed, "").isEmpty() ? "." : ", and it will end.")
-                        + events(resumed, Event.VersionQuarantined.class)
-                                .map(bad -> " That will quarantine " + bad.version() + ".").distinct()
-                                .collect(Collectors.joining());
+                        + (endedRollouts(resumed, "").isEmpty() ? "." : ", and it will end.") + quarantines(resumed);
+    }
+
+    /** A version whose analysis failed is quarantined when its rollout ends without a decision about that. */
+    private static String quarantines(Outcome.Accepted accepted) {
+        return events(accepted, Event.VersionQuarantined.class)
+                .map(bad -> QUARANTINES + bad.model() + " " + bad.version() + ": " + bad.why() + ".")
+                .distinct().collect(Collectors.joining());
     }
 
     private String broken(ModelName model, Outcome.Accepted accepted) {

@@ -194,7 +194,8 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 + main.map(model -> ", and its users return to their next segment or to " + model)
                         .orElse(", and requests for it fail")
                 + (segments ? ". Its segments are stopped too" : "")
-                + ". Its open rollouts end there, and only a new one serves it again. A stop is not a quarantine."
+                + ". Its open rollouts end there, and only a new one serves it again."
+                + (onStop.contains(Preview.QUARANTINES) ? "" : " A stop is not a quarantine.")
                 + onStop;
     }
 
@@ -207,7 +208,8 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         String where = effect.contains(Preview.NO_OTHER) ? " where another good version can serve" : "";
         String verb = effect.startsWith(Preview.REFUSED) ? " would be taken back" : " is taken back";
         if (!regions.isEmpty()) {
-            return what + verb + " at once" + where + ", but only in " + names(", ") + ". This quarantines nothing.";
+            return what + verb + " at once" + where + ", but only in " + names(", ")
+                    + (effect.contains(Preview.QUARANTINES) ? "." : ". This quarantines nothing.");
         }
         return what + verb + (where.isEmpty() ? " from all users at once" : " only" + where + ",")
                 + " and quarantined.";

@@ -10,7 +10,9 @@ import io.althing.registry.Event;
 import io.althing.registry.FreezeId;
 import io.althing.registry.FreezeRollouts;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.Papers;
 import io.althing.registry.Region;
+import io.althing.registry.RollbackVoteId;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
@@ -184,6 +186,19 @@ class ModelPageTest {
                     assertThat(button.words()).contains("eu-west").doesNotContain("us-east");
                 }).anySatisfy(
                         button -> assertThat(button.words()).contains("will serve digits v1", "quarantines nothing"));
+    }
+
+    @Test
+    void a_stop_in_the_last_region_after_a_failed_analysis_says_that_it_quarantines() {
+        RolloutId id = town.rollout(Town.V2, Town.AP, Town.US);
+        town.advance(id, Town.AP);
+        town.advance(id, Town.US);
+        town.does(Town.agent(Town.AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, Town.AP));
+
+        assertThat(page().inOneRegion().stream().flatMap(List::stream))
+                .filteredOn(button -> button.name().equals("Stop serving in us-east"))
+                .singleElement().satisfies(button -> assertThat(button.words()).contains("will quarantine digits v2")
+                        .doesNotContain("not a quarantine"));
     }
 
     @Test
