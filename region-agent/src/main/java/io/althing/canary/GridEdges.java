@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  */
 final class GridEdges {
     private static final double NEGLIGIBLE = 0.01;
+    private static final int MORE_THAN_OUTLIERS = 10;
 
     private final Scale scale;
     private final double quantile;
@@ -32,15 +33,22 @@ final class GridEdges {
     }
 
     /** Whether the canary may be worse than it looks, or stable better. */
-    boolean hideHarm(Cells closed, Cells open) {
+    boolean hideHarm(Cells step, Cells totals, Cells open) {
         Arm high = bad == HarmDirection.INCREASE ? Arm.CANARY : Arm.STABLE;
         Arm low = bad == HarmDirection.INCREASE ? Arm.STABLE : Arm.CANARY;
-        return tooHigh(high, closed, open) || tooLow(low, closed, open);
+        return above(high, step, totals, open) || tooLow(low, step, open);
     }
 
     /** Whether either arm's quantile lies off the grid, so that their ratio is wrong. */
-    boolean exceeded(Cells closed, Cells open) {
-        return Stream.of(Arm.values()).anyMatch(arm -> tooHigh(arm, closed, open) || tooLow(arm, closed, open));
+    boolean exceeded(Cells step, Cells totals, Cells open) {
+        return Stream.of(Arm.values()).anyMatch(arm -> above(arm, step, totals, open) || tooLow(arm, step, open));
+    }
+
+    /** Early in a step one outlier is its quantile, so a few count only if the whole rollout agrees. */
+    private boolean above(Arm arm, Cells step, Cells totals, Cells open) {
+        int top = scale.cells() - 1;
+        return tooHigh(arm, step, open)
+                && (step.of(arm)[top] + open.of(arm)[top] >= MORE_THAN_OUTLIERS || tooHigh(arm, totals, open));
     }
 
     private boolean tooHigh(Arm arm, Cells closed, Cells open) {

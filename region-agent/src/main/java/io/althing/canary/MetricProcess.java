@@ -118,7 +118,7 @@ final class MetricProcess {
 
     /** Whether the step's quantile lies off the grid, where harm would not show. */
     boolean offGrid() {
-        return edges.filter(grid -> grid.hideHarm(step, open)).isPresent();
+        return edges.filter(grid -> grid.hideHarm(step, totals, open)).isPresent();
     }
 
     void ceiling(double value) {
@@ -292,7 +292,8 @@ final class MetricProcess {
                 promote.map(MixtureProcess::peak).orElse(LogWealth.ONE));
         return new MetricEvidence(settings.name(), rollback.wealth(), promote.map(MixtureProcess::wealth), peak,
                 effect(), rollback.laterStrandLeads(),
-                Distortion.of(cut(), edges.filter(grid -> grid.exceeded(step, open)).isPresent(), aboveCeiling()));
+                Distortion.of(cut(), edges.filter(grid -> grid.exceeded(step, totals, open)).isPresent(),
+                        aboveCeiling()));
     }
 
     /** The probability that the canary's rate or mean is the better one. */

@@ -40,6 +40,14 @@ class DistortionTest {
     }
 
     @Test
+    void an_outlier_at_the_beginning_of_a_step_blocks_nothing() {
+        step(0, 1_000, 24_000, 24_000);
+
+        assertThat(step(1, 1, 400_000, 24_000)).isEmpty();
+        assertThat(analysis.offGrid()).isEmpty();
+    }
+
+    @Test
     void a_canary_above_the_last_bucket_has_no_ratio() {
         analysis.ceiling("price", 1_000);
 
