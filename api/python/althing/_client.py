@@ -186,8 +186,9 @@ class Client:
         return version
 
     def version(self, model: str, version: Version | str) -> Version:
-        """A registered version as it is now."""
-        return version_of(self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(_version(model, version))}"))
+        """A registered version as it is now. A `Version` whose name has other files by now is refused."""
+        now = version_of(self._api.get(f"/v1/models/{_segment(model)}/versions/{_segment(_version(model, version))}"))
+        return _files.same_files(version, now) if isinstance(version, Version) else now
 
     def start_rollout(
         self, model: str, version: Version | str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
@@ -195,8 +196,9 @@ class Client:
         """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
         body = _given(model=_name(model), version=_version(model, version), regions=_regions(regions), reason=reason)
         if isinstance(version, Version):
-            with self._api.before_change(key):
-                _files.same_files(version, self.version(model, version))
+            # the request itself tells whether a missing version is a refusal or a repeat under its key
+            with self._api.before_change(key), contextlib.suppress(NotFound):
+                self.version(model, version)
         started = self._api.post("/v1/rollouts", body, key)
         for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
             _warn_of_change(words, stacklevel=2)

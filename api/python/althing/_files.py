@@ -169,5 +169,5 @@ def same_files(known: Version, read: Version) -> Version:
     """`read`, unless somebody has deleted the version and registered other files under its name."""
     ours, theirs = ({file["digest"] for file in each.raw.get("artifacts", [])} for each in (known, read))
     if ours != theirs:
-        raise AlthingError(f"{known.model} {known.version} was registered, but is the name of a version with other files by now")
+        raise AlthingError(f"{known.model} {known.version} was registered, but is the name of a version with other files by now; see `althing version show`, or register yours under another name")
     return read

@@ -454,6 +454,7 @@ class ClientTest(unittest.TestCase):
         ours = self.client.register(self.model, "e9", CLASSIFIER, examples=EXAMPLES)
         pending = {**ours.raw, "ready": False, "artifacts": [{"digest": "another"}]}
         self.assertRaisesRegex(althing.AlthingError, "other files", self.client.start_rollout, self.model, _records.version_of(pending))
+        self.assertRaisesRegex(althing.AlthingError, "other files", self.client.version, self.model, _records.version_of(pending))
 
     def test_empty_cells_are_no_lineage(self):
         cells = {"run": float("nan"), "code": type("NAType", (), {})(), "parent": None, "datasets": float("nan")}
