@@ -14,6 +14,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Segment;
@@ -124,7 +125,8 @@ record Preview(RegistryState state, Actor reader) {
                         + back.map(event -> kept(event, regions, accepted)).orElse("")
                         + endedMonitorings(model, accepted) + endedRollouts(accepted, "")
                         + Departures.words(this, model, accepted, regions)
-                        + broken(model, accepted) + (regions.isEmpty() ? "" : quarantines(accepted))
+                        + broken(model, accepted) + quarantines(accepted, !regions.isEmpty())
+                        + openVote(model, accepted)
                         + (version.isEmpty() && moves.isEmpty() && served(model) ? ANOTHER : "");
             }
         };
@@ -186,7 +188,7 @@ record Preview(RegistryState state, Actor reader) {
         return outcome(new Command.StopServing(model, regions, REASON)) instanceof Outcome.Accepted accepted
                 ? (regions.isEmpty() ? "" : endedRollouts(accepted, " in all its regions"))
                         + Departures.words(this, model, accepted, regions)
-                        + broken(model, accepted) + quarantines(accepted)
+                        + broken(model, accepted) + quarantines(accepted, true) + openVote(model, accepted)
                 : "";
     }
 
@@ -209,14 +211,30 @@ record Preview(RegistryState state, Actor reader) {
         return regions.isEmpty()
                 ? ""
                 : " When the rollout is resumed, " + regions + " will leave it"
-                        + (endedRollouts(resumed, "").isEmpty() ? "." : ", and it will end.") + quarantines(resumed);
+                        + (endedRollouts(resumed, "").isEmpty() ? "." : ", and it will end.")
+                        + quarantines(resumed, true);
     }
 
     /** A version whose analysis failed is quarantined when its rollout ends without a decision about that. */
-    private static String quarantines(Outcome.Accepted accepted) {
+    private static String quarantines(Outcome.Accepted accepted, boolean alsoRolledBack) {
         return events(accepted, Event.VersionQuarantined.class)
+                .filter(bad -> alsoRolledBack || events(accepted, Event.ModelRolledBack.class)
+                        .noneMatch(back -> back.model().equals(bad.model()) && back.version().equals(bad.version())))
                 .map(bad -> QUARANTINES + bad.model() + " " + bad.version() + ": " + bad.why() + ".")
                 .distinct().collect(Collectors.joining());
+    }
+
+    /** A rollout may end only with its vote, which no dry run shows. */
+    private String openVote(ModelName model, Outcome.Accepted accepted) {
+        return state.get(Table.LATEST_ROLLOUTS, model.value())
+                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))
+                .filter(rollout -> rollout.rollbackVote().flatMap(id -> state.get(Table.ROLLBACK_VOTES, id.value()))
+                        .filter(vote -> vote.result() == RollbackVote.Result.OPEN).isPresent())
+                .filter(rollout -> events(accepted, Event.VersionQuarantined.class)
+                        .noneMatch(bad -> bad.version().equals(rollout.version())))
+                .map(rollout -> " A vote on " + rollout.version()
+                        + " is open, and its end may still quarantine that version.")
+                .orElse("");
     }
 
     private String broken(ModelName model, Outcome.Accepted accepted) {

@@ -199,6 +199,8 @@ class ModelPageTest {
                 .filteredOn(button -> button.name().equals("Stop serving in us-east"))
                 .singleElement().satisfies(button -> assertThat(button.words()).contains("will quarantine digits v2")
                         .doesNotContain("not a quarantine"));
+        assertThat(new Preview(town.state(), Town.OPERATOR).stop(Town.DIGITS, List.of(Town.EU)))
+                .contains("may still quarantine");
     }
 
     @Test
