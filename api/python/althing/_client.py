@@ -196,8 +196,8 @@ class Client:
         """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
         body = _given(model=_name(model), version=_version(model, version), regions=_regions(regions), reason=reason)
         if isinstance(version, Version):
-            # the request itself tells whether a missing version is a refusal or a repeat under its key
-            with self._api.before_change(key), contextlib.suppress(NotFound):
+            # under a key, only the request tells whether a missing version is a refusal or a repeat
+            with self._api.before_change(key), contextlib.nullcontext() if key is None else contextlib.suppress(NotFound):
                 self.version(model, version)
         started = self._api.post("/v1/rollouts", body, key)
         for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
@@ -281,7 +281,7 @@ class Client:
         model: str,
         version: Version | str | None = None,
         *,
-        reason: str | BaseException,
+        reason: str | bytes | BaseException,
         to: Version | str | None = None,
         regions: Iterable[str] | None = None,
         key: Key | None = None,

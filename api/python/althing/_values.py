@@ -89,9 +89,10 @@ def without_nan(body: Mapping[str, Any]) -> bytes:
     return data
 
 
-def urgent_reason(reason: str | BaseException) -> str:
+def urgent_reason(reason: str | bytes | BaseException) -> str:
     """An emergency must not fail for a long traceback, whose beginning and end say most."""
     text = f"{type(reason).__name__}: {reason}" if isinstance(reason, BaseException) else reason
+    text = text.decode(errors="replace") if isinstance(text, bytes) else text
     if not isinstance(text, str):
         return text
     # the registry counts in UTF-16, and refuses half a surrogate pair

@@ -456,6 +456,9 @@ class ClientTest(unittest.TestCase):
         self.assertRaisesRegex(althing.AlthingError, "other files", self.client.start_rollout, self.model, _records.version_of(pending))
         self.assertRaisesRegex(althing.AlthingError, "other files", self.client.version, self.model, _records.version_of(pending))
 
+    def test_a_rollbacks_reason_may_be_the_output_of_a_process(self):
+        self.assertEqual("harm \ufffd", _values.urgent_reason(b"harm \xff"))
+
     def test_empty_cells_are_no_lineage(self):
         cells = {"run": float("nan"), "code": type("NAType", (), {})(), "parent": None, "datasets": float("nan")}
         self.assertEqual({"parameters": {}}, _client._lineage(self.model, cells))
