@@ -226,15 +226,15 @@ record Preview(RegistryState state, Actor reader) {
 
     /** A rollout may end only with its vote, which no dry run shows. */
     private String openVote(ModelName model, Outcome.Accepted accepted) {
-        return state.get(Table.LATEST_ROLLOUTS, model.value())
-                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))
-                .filter(rollout -> rollout.rollbackVote().flatMap(id -> state.get(Table.ROLLBACK_VOTES, id.value()))
-                        .filter(vote -> vote.result() == RollbackVote.Result.OPEN).isPresent())
-                .filter(rollout -> events(accepted, Event.VersionQuarantined.class)
-                        .noneMatch(bad -> bad.version().equals(rollout.version())))
-                .map(rollout -> " A vote on " + rollout.version()
-                        + " is open, and its end may still quarantine that version.")
-                .orElse("");
+        RegistryState after = Registry.after(state, accepted, Instant.now());
+        return Stream.concat(after.get(Table.LATEST_ROLLOUTS, model.value()).stream().map(latest -> latest.rollout()),
+                events(accepted, Event.RegionRolledBack.class).map(Event.RegionRolledBack::rollout)).distinct()
+                .flatMap(id -> after.get(Table.ROLLOUTS, id.value()).flatMap(Rollout::rollbackVote).stream())
+                .flatMap(id -> after.get(Table.ROLLBACK_VOTES, id.value()).stream())
+                .filter(vote -> vote.result() == RollbackVote.Result.OPEN)
+                .map(vote -> " The vote on " + vote.model() + " " + vote.version()
+                        + " stays open, and may still quarantine that version.")
+                .collect(Collectors.joining());
     }
 
     private String broken(ModelName model, Outcome.Accepted accepted) {

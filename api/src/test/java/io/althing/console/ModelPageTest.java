@@ -198,7 +198,7 @@ class ModelPageTest {
         assertThat(page().inOneRegion().stream().flatMap(List::stream))
                 .filteredOn(button -> button.name().equals("Stop serving in us-east"))
                 .singleElement().satisfies(button -> assertThat(button.words()).contains("will quarantine digits v2")
-                        .doesNotContain("not a quarantine"));
+                        .doesNotContain("not a quarantine", "stays open"));
         assertThat(new Preview(town.state(), Town.OPERATOR).stop(Town.DIGITS, List.of(Town.EU)))
                 .contains("may still quarantine");
     }
