@@ -92,7 +92,8 @@ def without_nan(body: Mapping[str, Any]) -> bytes:
 def urgent_reason(reason: str | bytes | BaseException) -> str:
     """An emergency must not fail for a long traceback, whose beginning and end say most."""
     text = f"{type(reason).__name__}: {reason}" if isinstance(reason, BaseException) else reason
-    text = text.decode(errors="replace") if isinstance(text, bytes) else text
+    if isinstance(text, (bytes, bytearray)):
+        text = text.decode(errors="replace").strip() or "(no output)"
     if not isinstance(text, str):
         return text
     # the registry counts in UTF-16, and refuses half a surrogate pair

@@ -457,7 +457,8 @@ class ClientTest(unittest.TestCase):
         self.assertRaisesRegex(althing.AlthingError, "other files", self.client.version, self.model, _records.version_of(pending))
 
     def test_a_rollbacks_reason_may_be_the_output_of_a_process(self):
-        self.assertEqual("harm \ufffd", _values.urgent_reason(b"harm \xff"))
+        self.assertEqual("harm \ufffd", _values.urgent_reason(b"harm \xff\n"))
+        self.assertEqual("(no output)", _values.urgent_reason(b"\n"))
 
     def test_empty_cells_are_no_lineage(self):
         cells = {"run": float("nan"), "code": type("NAType", (), {})(), "parent": None, "datasets": float("nan")}
