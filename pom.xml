@@ -21,7 +21,7 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
     <jraft.version>1.4.1</jraft.version>
     <bolt.version>1.6.12</bolt.version>
@@ -520,9 +520,9 @@
           <skipJsFormatting>true</skipJsFormatting>
           <skipJsonFormatting>true</skipJsonFormatting>
           <skipXmlFormatting>true</skipXmlFormatting>
-          <compilerSource>21</compilerSource>
-          <compilerCompliance>21</compilerCompliance>
-          <compilerTargetPlatform>21</compilerTargetPlatform>
+          <compilerSource>25</compilerSource>
+          <compilerCompliance>25</compilerCompliance>
+          <compilerTargetPlatform>25</compilerTargetPlatform>
           <skip>${lint.skip}</skip>
         </configuration>
         <executions>

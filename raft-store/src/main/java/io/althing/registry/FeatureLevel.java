@@ -219,7 +219,10 @@ public final class FeatureLevel {
     /** The refusal at the limit of rollouts names no paused one that takes no place. */
     public static final int PAUSED_WITH_PLACE = 45;
 
-    private static final int OF_BUILD = Math.max(PAUSED_WITH_PLACE, CommandRules.newest(Command.class));
+    /** The rules of the next release: probation, the emergency's ways out, bounded work and closed defaults. */
+    public static final int SAFE_DEFAULTS = 46;
+
+    private static final int OF_BUILD = Math.max(SAFE_DEFAULTS, CommandRules.newest(Command.class));
 
     private FeatureLevel() {}
 

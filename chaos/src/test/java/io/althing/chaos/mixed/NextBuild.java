@@ -48,7 +48,7 @@ final class NextBuild {
             throw new IOException("this Java has no compiler; run the drill with a JDK");
         }
         var messages = new StringWriter();
-        List<String> options = List.of("--release", "21", "-proc:none", "-parameters", "-nowarn", "-cp",
+        List<String> options = List.of("--release", "25", "-proc:none", "-parameters", "-nowarn", "-cp",
                 System.getProperty("java.class.path"), "-d", classes.toString());
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             if (!compiler.getTask(messages, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
