@@ -251,11 +251,18 @@ public final class FeatureLevel {
         if (command instanceof Command.DeleteAlias delete) {
             return delete.alias().level();
         }
+        if (command instanceof Command.ProposeRegionPolicy proposal && hasNewestParts(proposal.policy())) {
+            return SAFE_DEFAULTS;
+        }
         if ((command instanceof Command.ReportFinding report && report.finding() == Finding.SETBACK)
                 || (command instanceof Command.ProposeRegionPolicy proposal && namesSetback(proposal.policy()))) {
             return SETBACKS;
         }
         return Math.max(ofLineage(command), hasOptionalInput(command) ? CATALOG : CommandRules.since(command));
+    }
+
+    private static boolean hasNewestParts(RegionPolicy policy) {
+        return policy.safeguards().isPresent() || policy.forModels().stream().anyMatch(FeatureLevel::hasNewestParts);
     }
 
     /** Such a policy is refused, but an earlier build could not read it from the log. */

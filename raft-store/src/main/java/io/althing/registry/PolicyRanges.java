@@ -33,6 +33,9 @@ public final class PolicyRanges {
     /** How long a version with all traffic is compared with the one before. */
     public static final Span MONITORING = new Span(1_000, TimeUnit.DAYS.toMillis(90));
 
+    /** How long the previous version stays ready for what a new one fails. */
+    public static final Span PROBATION = new Span(0, TimeUnit.DAYS.toMillis(90));
+
     /** How long a window is open. */
     public static final Span WINDOW = new Span(60_000, TimeUnit.DAYS.toMillis(31));
 
@@ -186,6 +189,7 @@ public final class PolicyRanges {
             HOLDBACK.check("spec.monitoring.holdback", monitoring.holdbackBasisPoints(), faults);
             MONITORING.check("spec.monitoring.duration", monitoring.durationMillis(), faults);
         });
+        PROBATION.check("spec.probation.duration", policy.probation().toMillis(), faults);
         policy.retention().ifPresent(retention -> {
             RETAINED.check("spec.retention.versions", retention.versions(), faults);
             RETENTION.check("spec.retention.duration", retention.durationMillis(), faults);

@@ -1,6 +1,7 @@
 package io.althing.registry;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -14,16 +15,26 @@ import java.util.stream.Stream;
  * @param signals what besides the metrics may move a rollout
  * @param selector which models it is for
  * @param forModels the region's policies for certain models; they name no others themselves
+ * @param safeguards empty if they are the usual ones
  */
 public record RegionPolicy(Region region, String owner, Strategy strategy, List<Step> steps, Analysis analysis,
         Gates gates, Rollback rollback, Partition partition, Accepts accepts, Optional<Validation> validation,
         List<Tester> testers, Optional<Monitoring> monitoring, Optional<Retention> retention,
-        List<SignalRule> signals, Selector selector, List<RegionPolicy> forModels) {
+        List<SignalRule> signals, Selector selector, List<RegionPolicy> forModels, Optional<Safeguards> safeguards) {
     public RegionPolicy {
         steps = List.copyOf(steps);
         testers = List.copyOf(testers);
         signals = List.copyOf(signals);
         forModels = List.copyOf(forModels);
+    }
+
+    /** A policy with the usual safeguards. */
+    public RegionPolicy(Region region, String owner, Strategy strategy, List<Step> steps, Analysis analysis,
+            Gates gates, Rollback rollback, Partition partition, Accepts accepts, Optional<Validation> validation,
+            List<Tester> testers, Optional<Monitoring> monitoring, Optional<Retention> retention,
+            List<SignalRule> signals, Selector selector, List<RegionPolicy> forModels) {
+        this(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts, validation, testers,
+                monitoring, retention, signals, selector, forModels, Optional.empty());
     }
 
     /** A policy for all models, without the optional parts. */
@@ -36,32 +47,54 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
     /** A copy with policies for certain models. */
     public RegionPolicy with(List<RegionPolicy> others) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
-                validation, testers, monitoring, retention, signals, selector, others);
+                validation, testers, monitoring, retention, signals, selector, others, safeguards);
     }
 
     public RegionPolicy with(Monitoring afterwards) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
-                validation, testers, Optional.of(afterwards), retention, signals, selector, forModels);
+                validation, testers, Optional.of(afterwards), retention, signals, selector, forModels, safeguards);
     }
 
     public RegionPolicy with(Validation beforehand) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
-                Optional.of(beforehand), testers, monitoring, retention, signals, selector, forModels);
+                Optional.of(beforehand), testers, monitoring, retention, signals, selector, forModels, safeguards);
     }
 
     public RegionPolicy with(Retention rule) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
-                validation, testers, monitoring, Optional.of(rule), signals, selector, forModels);
+                validation, testers, monitoring, Optional.of(rule), signals, selector, forModels, safeguards);
     }
 
     public RegionPolicy withSteps(List<Step> others) {
         return new RegionPolicy(region, owner, strategy, others, analysis, gates, rollback, partition, accepts,
-                validation, testers, monitoring, retention, signals, selector, forModels);
+                validation, testers, monitoring, retention, signals, selector, forModels, safeguards);
     }
 
     public RegionPolicy with(Gates others) {
         return new RegionPolicy(region, owner, strategy, steps, analysis, others, rollback, partition, accepts,
-                validation, testers, monitoring, retention, signals, selector, forModels);
+                validation, testers, monitoring, retention, signals, selector, forModels, safeguards);
+    }
+
+    /** The usual safeguards are left out, so that a policy has one digest whether or not its file spells them out. */
+    public RegionPolicy with(Safeguards others) {
+        return new RegionPolicy(region, owner, strategy, steps, analysis, gates, rollback, partition, accepts,
+                validation, testers, monitoring, retention, signals, selector, forModels,
+                Optional.of(others).filter(any -> !any.equals(Safeguards.USUAL)));
+    }
+
+    /** How long the previous version stays ready once a new one has all users; zero for not at all. */
+    public Duration probation() {
+        return Duration.ofMillis(safeguards.orElse(Safeguards.USUAL).probationMillis());
+    }
+
+    /** What the region does when its stable version has got worse than its own past. */
+    public OnAlarm onAlarm() {
+        return safeguards.orElse(Safeguards.USUAL).onAlarm();
+    }
+
+    /** Whether an urgent rollout may go past the region's steps. */
+    public boolean allowsUrgent() {
+        return safeguards.orElse(Safeguards.USUAL).allowUrgent();
     }
 
     /** The name by which policy sets refer to this policy: the digest of everything it says, however its file was written. */
@@ -207,6 +240,17 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
      * @param holdbackBasisPoints users who stay on the version before, so that the comparison goes on
      */
     public record Monitoring(int holdbackBasisPoints, long durationMillis) {}
+
+    /** What protects users outside the steps of a rollout. */
+    public record Safeguards(long probationMillis, OnAlarm onAlarm, boolean allowUrgent) {
+        /** What holds where a file says nothing. */
+        public static final Safeguards USUAL = new Safeguards(3_600_000, OnAlarm.ALERT, true);
+    }
+
+    /** What follows an alarm about the stable version. Each one also alerts. */
+    public enum OnAlarm {
+        ALERT, VOTE, ROLLBACK
+    }
 
     /** Which versions' files the region keeps: the newest so many, and all that are younger. */
     public record Retention(int versions, long durationMillis) {}

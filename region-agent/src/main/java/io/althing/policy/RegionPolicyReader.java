@@ -39,7 +39,10 @@ final class RegionPolicyReader {
                 signals(spec.at("signals")),
                 new RegionPolicy.Selector(spec.list("selector.models", name -> name.text("")),
                         spec.list("selector.tags", tag -> tag.text(""))),
-                others);
+                others).with(
+                        new RegionPolicy.Safeguards(spec.millis("probation.duration"),
+                                spec.word("watch.onAlarm", RegionPolicy.OnAlarm.class),
+                                spec.flag("gates.allowUrgent")));
     }
 
     /** Every strategy is a way to write steps. */

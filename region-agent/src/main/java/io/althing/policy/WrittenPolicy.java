@@ -142,7 +142,9 @@ public final class WrittenPolicy {
             }
         });
         analysis(policy.analysis(), spec.putObject("analysis"));
-        gates(policy.gates(), spec.putObject("gates"));
+        spec.putObject("probation").put("duration", Durations.text(policy.probation().toMillis()));
+        spec.putObject("watch").put("onAlarm", Fields.camel(policy.onAlarm()));
+        gates(policy.gates(), spec.putObject("gates").put("allowUrgent", policy.allowsUrgent()));
         rollback(policy.rollback(), spec.putObject("rollback"));
         spec.putObject("partition").put("onPartition", Fields.camel(policy.partition().onPartition()))
                 .put("after", Durations.text(policy.partition().afterMillis()));

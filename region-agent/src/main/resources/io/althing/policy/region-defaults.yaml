@@ -9,7 +9,10 @@ spec:
     alpha: {rollback: 0.01, promote: 0.05}
     onInconclusive: pause
     onNoData: wait
+  probation: {duration: 1h}
+  watch: {onAlarm: alert}
   gates:
+    allowUrgent: true
     approvals: {count: 1, role: approver, deadline: 24h}
     requires: []
   rollback:
