@@ -25,7 +25,7 @@
 @if(!page.recall().allowed())<p class="note">A rollout, a rollback or a stop needs the role operator for this model@if(page.segments().held().isPresent()) and its main model@endif in at least one region.</p>@endif
 <div>@for(var served : page.servedVersions())<p><a href="${versions}${served.value()}">Version ${served.value()}</a> serves in ${String.join(", ", page.where(served))}</p>@endfor
 @for(var rollout : page.open())<p><a href="/console/rollouts/${rollout.id().value()}">The rollout of ${rollout.version().value()}</a>: ${io.althing.page.Words.of(rollout.state())}</p>@endfor
-@if(!page.aliases().isEmpty())<p>Aliases: @for(var alias : page.aliases())<a class="pair" href="${versions}${alias.version().value()}">${alias.name()}=${alias.version().value()}@if(alias.quarantined()) (quarantined)@endif</a> @endfor</p>@endif</div>
+@if(!page.aliases().isEmpty())<p>Aliases: @for(var alias : page.aliases())<a class="pair" href="${versions}${alias.version().value()}">${alias.name().value()}=${alias.version().value()}</a> @endfor</p>@endif</div>
 @if(!page.entry().tags().isEmpty())<p>@for(var tag : page.entry().tags().entrySet())<span class="pair">${tag.getKey()}=${io.althing.page.FieldChange.visible(tag.getValue())}</span> @endfor</p>@endif
 @if(!page.unread().isEmpty())
 <p class="band" role="alert">The history cannot be read, so only the versions that regions serve are shown: ${page.unread()}</p>

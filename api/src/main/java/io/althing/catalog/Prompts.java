@@ -1,15 +1,16 @@
 package io.althing.catalog;
 
 import io.althing.registry.ModelName;
+import io.althing.registry.PromptTags;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import java.util.Map;
 
 /** MLflow keeps a prompt as a model with a tag, and its text in a tag of each version. */
 public final class Prompts {
-    public static final String MARK = "mlflow.prompt.is_prompt";
-    public static final String TEXT = "mlflow.prompt.text";
-    public static final String TYPE = "_mlflow_prompt_type";
+    public static final String MARK = PromptTags.MARK;
+    public static final String TEXT = PromptTags.TEXT;
+    public static final String TYPE = PromptTags.TYPE;
 
     private Prompts() {}
 

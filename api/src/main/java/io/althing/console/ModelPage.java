@@ -19,6 +19,7 @@ import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
+import io.althing.registry.rules.Pointers;
 import io.althing.registry.rules.Regions;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  * @param namesake what became of the model that had the name before, since old links lead here
  */
 public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton>> inOneRegion, RegionChoice regions,
-        ModelEntry entry, List<Rollout> open, List<Pointer> aliases,
+        ModelEntry entry, List<Rollout> open, List<Alias> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,
         List<Place> serving, ServingChart chart, List<SuccessRate> rates, String unread,
@@ -63,16 +64,6 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
         }
     }
 
-    /** An alias, and whether its version is quarantined. */
-    public record Pointer(String name, VersionId version, boolean quarantined) {
-        static Pointer of(RegistryState state, Alias alias) {
-            return new Pointer(alias.name().value(), alias.version(),
-                    state.get(Table.VERSIONS, Table.key(alias.model(), alias.version()))
-                            .flatMap(version -> io.althing.registry.rules.Segments.quarantine(state, version))
-                            .isPresent());
-        }
-    }
-
     static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
         return of(state, name, layout, Recall.of(state, name, layout));
     }
@@ -82,7 +73,8 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                 .map(model -> new ModelPage(layout.about(state, name), recall,
                         RegionButton.of(new Preview(state, layout.actor()), name, recall),
                         RegionChoice.of(state, name, layout), model, open(state, name),
-                        state.all(Table.ALIASES, name + "/").stream().map(alias -> Pointer.of(state, alias)).toList(),
+                        state.all(Table.ALIASES, name + "/").stream()
+                                .flatMap(alias -> Pointers.resolved(state, alias).stream()).toList(),
                         new Segments(Segment.of(state, name), Segment.heldBy(state, name)),
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
@@ -115,7 +107,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     }
 
     public List<String> aliasesOf(VersionId version) {
-        return aliases.stream().filter(alias -> alias.version().equals(version)).map(Pointer::name)
+        return aliases.stream().filter(alias -> alias.version().equals(version)).map(alias -> alias.name().value())
                 .toList();
     }
 

@@ -127,12 +127,6 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                 .forEach(target -> new TargetSummary(state, target, past).need().ifPresent(needs::add));
         targets.forEach(target -> Dependencies.unmet(state, target)
                 .forEach(words -> needs.add(new Need(words, "/console/models/" + target.model()))));
-        Index.Versions.QUARANTINED.models(state).flatMap(
-                model -> Stream.concat(Stream.of(model), Segment.of(state, model).stream().map(Segment::servedBy)))
-                .forEach(model -> {
-                    state.all(Table.ALIASES, model + "/").forEach(alias -> need(state, alias).ifPresent(needs::add));
-                    inMlflowProduction(state, model).ifPresent(needs::add);
-                });
         state.all(Table.REGIONS, "").forEach(region -> Regions.advice(state, region)
                 .ifPresent(advice -> needs.add(new Need(advice, "/console/cluster"))));
         state.all(Table.AGENTS, "")
@@ -228,36 +222,6 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
             case RUNNING, MONITORING, SUCCEEDED, SUCCEEDED_PARTLY, ROLLING_BACK, ROLLED_BACK, RECOVERED, ABORTED ->
                 Optional.empty();
         };
-    }
-
-    /** Whoever sets an alias after the quarantine means it. A rename gives both the same revision. */
-    private static Optional<Need> need(RegistryState state, Alias alias) {
-        return state.get(Table.VERSIONS, Table.key(alias.model(), alias.version()))
-                .filter(version -> version.quarantine().isPresent()
-                        ? alias.revision() <= version.revision()
-                        : Segments.quarantine(state, version).isPresent())
-                .map(version -> new Need("the alias " + alias.name() + " still points to " + alias.model() + " "
-                        + alias.version() + ", which is quarantined. "
-                        + (GovernedAlias.of(state, alias.model()).equals(Optional.of(alias.name()))
-                                ? "It moves when another version is rolled out"
-                                : "To move " + (version.quarantine().isPresent() ? "or keep " : "")
-                                        + "it: althing alias set " + alias.model() + " " + alias.name()
-                                        + " VERSION"),
-                        "/console/models/" + alias.model()));
-    }
-
-    /** MLflow's clients get the stage's version with the highest number. */
-    private static Optional<Need> inMlflowProduction(RegistryState state, ModelName model) {
-        Stream<String> keys = Index.STAGES.complete(state)
-                ? Index.declared(state, DeclaredStage.PRODUCTION, model + "/")
-                : Stream.empty();
-        return keys.flatMap(key -> state.get(Table.VERSION_DETAILS, key).stream())
-                .max(Comparator.comparingLong(VersionDetails::number))
-                .flatMap(details -> state.get(Table.VERSIONS, Table.key(model, details.version())))
-                .filter(version -> Segments.quarantine(state, version).isPresent())
-                .map(version -> new Need("MLflow's stage Production still gives " + model + " " + version.version()
-                        + ", which is quarantined. Change the stage with an MLflow client",
-                        "/console/models/" + model));
     }
 
     /** The rollout that escalated because this one began while its rollback was watched; only its reason links the two. */

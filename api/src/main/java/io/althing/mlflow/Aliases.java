@@ -13,6 +13,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.rules.GovernedAlias;
+import io.althing.registry.rules.Pointers;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -52,13 +53,12 @@ final class Aliases {
             if (GovernedAlias.of(view.state(), version.model()).equals(Optional.of(alias))) {
                 return rollOut(exchange, view.state(), version, alias);
             }
-            long revision = view.state().get(Table.ALIASES, Table.key(version.model(), alias)).map(Alias::revision)
-                    .orElse(0L);
+            long revision = view.state().get(Table.ALIASES, Table.key(version.model(), alias))
+                    .flatMap(row -> Pointers.resolved(view.state(), row)).map(Alias::revision).orElse(0L);
             return () -> exchange.write(move, revision);
         });
     }
 
-    /** The request has no reason, since any reason overrides a quarantine. */
     private Step rollOut(Exchange exchange, RegistryState state, ModelVersion version, AliasName alias) {
         if (underWay(state, version)) {
             return Step.NONE;
@@ -67,7 +67,7 @@ final class Aliases {
             throw Problem.of("not-now", 409,
                     version.model() + " " + version.version() + " is quarantined (" + version.quarantine().get()
                             + "). To try it again: althing rollout start " + version.model() + " " + version.version()
-                            + " --reason TEXT")
+                            + " --despite-quarantine --reason TEXT")
                     .asException();
         }
         if (!version.ready() && !version.artifacts().isEmpty()

@@ -223,7 +223,8 @@ final class Registrations {
                 tagged(fields, FEATURES, Registrations::dependencies).or(known::features),
                 tagged(fields, COMPONENTS, Registrations::dependencies).or(known::components),
                 tagged(fields, BASE, VersionId::new).or(known::base).filter(base -> !foreign));
-        List<TagText> tags = fields.tags().stream().filter(tag -> !(foreign && tag.key().equals(BASE))).toList();
+        List<TagText> tags = fields.tags().stream()
+                .filter(tag -> !tag.key().equals(View.QUARANTINE) && !(foreign && tag.key().equals(BASE))).toList();
         IoSchema schema = tags.stream().filter(tag -> tag.key().equals(SCHEMA)).findFirst()
                 .map(tag -> schema(exchange.call(), tag.value()))
                 .or(() -> original.map(ModelVersion::ioSchema)).orElse(file.schema());

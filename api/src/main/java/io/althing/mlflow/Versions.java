@@ -54,7 +54,7 @@ final class Versions {
     static Future<Json> transition(Exchange exchange) {
         DeclaredStage stage = Names.stage(exchange.fields().required("stage"));
         boolean archive = exchange.fields().flag("archive_existing_versions");
-        if (archive && stage != DeclaredStage.STAGING && stage != DeclaredStage.PRODUCTION) {
+        if (archive && !stage.inUse()) {
             throw Refusals.invalid("archive_existing_versions is only for the stages Staging and Production.");
         }
         return shown(exchange, change(exchange,
@@ -72,6 +72,10 @@ final class Versions {
 
     private static Future<Receipt> edit(Exchange exchange, Optional<String> description, List<TagText> tags,
             List<String> untag) {
+        if (untag.contains(View.QUARANTINE) || tags.stream().anyMatch(tag -> tag.key().equals(View.QUARANTINE))) {
+            throw Refusals.invalid("The tag " + View.QUARANTINE
+                    + " shows a quarantine. It comes with althing rollback, and goes with althing version lift-quarantine.");
+        }
         return change(exchange, version -> new CatalogCommand.EditVersion(version.model(), version.version(),
                 description, tags, untag));
     }

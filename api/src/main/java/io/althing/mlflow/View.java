@@ -14,12 +14,15 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.Pointers;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import io.althing.registry.Tag;
+import java.util.TreeMap;
 
 /** The registry at one moment, as MLflow's clients see it. Lookups throw the refusal that clients expect. One thread. */
 final class View {
@@ -27,6 +30,9 @@ final class View {
     static final String FILES = "/api/2.0/mlflow-artifacts/artifacts/";
     /** The proxy's folder with the files of each version. */
     static final String VERSIONS = StoredFile.VERSIONS + "/";
+
+    /** The tag that says why a version is quarantined. It is not stored. */
+    static final String QUARANTINE = "althing.quarantine";
 
     /** So many more keys cost about as much as one more range. */
     private static final int READ_AHEAD = 16;
@@ -77,18 +83,37 @@ final class View {
                         () -> Refusals.notFound("Model Version (name=" + name + ", version=" + number + ") not found"));
     }
 
+    /** What an alias, {@code latest} or a region's name gives, in this order. */
     VersionDetails aliased(String name, String alias) {
         if (alias.equalsIgnoreCase("latest")) {
             return newest(existing(name))
                     .orElseThrow(() -> Refusals.notFound("Latest version not found for model " + name + "."));
         }
-        for (Alias each : aliases(ModelName.of(name))) {
-            if (each.name().value().equals(alias) && target(each).isPresent()) {
-                return target(each).orElseThrow();
-            }
-        }
-        existing(name);
-        throw Refusals.invalid("Registered model alias " + Names.alias(alias) + " not found.");
+        ModelName model = ModelName.of(name);
+        return state.get(Table.ALIASES, Table.key(model, alias))
+                .map(row -> Pointers.resolved(state, row).orElse(row).version())
+                .or(() -> servedIn(existing(name), alias))
+                .flatMap(version -> state.get(Table.VERSION_DETAILS, Table.key(model, version))).map(this::sound)
+                .orElseThrow(() -> Refusals.invalid("Registered model alias " + Names.alias(alias) + " not found."
+                        + (state.get(Table.REGIONS, Table.key(alias)).isPresent()
+                                ? " The region " + alias + " does not serve " + name + "."
+                                : "")));
+    }
+
+    private Optional<VersionId> servedIn(ModelName model, String region) {
+        return state.get(Table.TARGETS, Table.key(model, region)).flatMap(Pointers::served);
+    }
+
+    private VersionDetails sound(VersionDetails version) {
+        quarantine(version).ifPresent(why -> {
+            throw Refusals.invalid("That leads to version " + version.number() + " of " + name(version.model())
+                    + ", which is quarantined (" + why + "). Only its number gives it.");
+        });
+        return version;
+    }
+
+    private Optional<String> quarantine(VersionDetails version) {
+        return Pointers.quarantine(state, version.model(), version.version());
     }
 
     private Optional<VersionDetails> target(Alias alias) {
@@ -110,20 +135,24 @@ final class View {
         return latest(model, List.of()).stream().max(Comparator.comparingLong(VersionDetails::number));
     }
 
-    /** The highest version of each of these stages; none means all. */
+    /** The highest version of each of these stages that is not quarantined; none means all. */
     List<VersionDetails> latest(ModelName model, List<DeclaredStage> stages) {
         Map<DeclaredStage, VersionDetails> found = new EnumMap<>(DeclaredStage.class);
         List<String> keys;
-        String stage = "";
+        Optional<String> after = Optional.empty();
         do {
-            keys = state.keys(Table.VERSIONS_BY_STAGE, model + "/",
-                    stage.isEmpty() ? Optional.empty() : Optional.of(stage + "~"), READ_AHEAD);
+            keys = state.keys(Table.VERSIONS_BY_STAGE, model + "/", after, READ_AHEAD);
             for (String key : keys) {
-                if (stage.isEmpty() || !key.startsWith(stage)) {
-                    VersionDetails highest = state
-                            .get(Table.VERSION_DETAILS, model + key.substring(key.lastIndexOf('/'))).orElseThrow();
-                    found.put(highest.stage(), highest);
-                    stage = VersionDetails.ofStage(model, highest.stage());
+                if (after.filter(passed -> key.compareTo(passed) < 0).isPresent()) {
+                    continue;
+                }
+                VersionDetails version = state.get(Table.VERSION_DETAILS, model + key.substring(key.lastIndexOf('/')))
+                        .orElseThrow();
+                if (quarantine(version).isPresent()) {
+                    after = Optional.of(key);
+                } else {
+                    found.put(version.stage(), version);
+                    after = Optional.of(VersionDetails.ofStage(model, version.stage()) + "~");
                 }
             }
         } while (keys.size() == READ_AHEAD);
@@ -186,15 +215,23 @@ final class View {
                 .text("source", source(version)).text("run_id", version.run().orElse(""))
                 .text("run_link", version.origin().runLink().orElse(""))
                 .text("model_id", version.origin().loggedModel()).text("status", "READY")
-                .list("tags", version.tags().entrySet().stream().map(tag -> tag(tag.getKey(), tag.getValue())))
+                .list("tags", tags(version).entrySet().stream().map(tag -> tag(tag.getKey(), tag.getValue())))
                 .list("aliases",
                         ofModel.stream().filter(alias -> alias.version().equals(version.version()))
                                 .map(alias -> Json.string(alias.name().value())))
                 .json();
     }
 
-    private List<Alias> aliases(ModelName model) {
-        return state.all(Table.ALIASES, model + "/");
+    /** Its own tags, and {@link #QUARANTINE}. */
+    Map<String, String> tags(VersionDetails version) {
+        var tags = new TreeMap<>(version.tags());
+        quarantine(version).ifPresent(why -> tags.put(QUARANTINE, why));
+        return tags;
+    }
+
+    List<Alias> aliases(ModelName model) {
+        return state.all(Table.ALIASES, model + "/").stream().flatMap(alias -> Pointers.resolved(state, alias).stream())
+                .toList();
     }
 
     /** It reads all tags, which showing the model needs anyway. */

@@ -4,11 +4,13 @@ import io.althing.http.Answer;
 import io.althing.http.Call;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
+import io.althing.http.Wire;
 import io.althing.registry.Alias;
 import io.althing.registry.AliasName;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
 import io.althing.registry.Table;
+import io.althing.registry.rules.Pointers;
 import io.vertx.core.Future;
 import java.util.Map;
 
@@ -16,16 +18,29 @@ import java.util.Map;
 final class AliasResource implements Resource {
     @Override
     public void bind(Routes routes) {
-        routes.operation("listAliases",
-                call -> Pages.of(call, Table.ALIASES, call.path("model", ModelName::new) + "/"));
+        routes.operation("listAliases", AliasResource::list);
         routes.operation("getAlias", call -> row(call).get(call));
         routes.operation("moveAlias", this::move);
         routes.operation("deleteAlias", this::delete);
     }
 
+    private static Future<Answer> list(Call call) {
+        String prefix = call.path("model", ModelName::new) + "/";
+        Pages.Wanted wanted = Pages.Wanted.of(call, key -> key.startsWith(prefix));
+        return call.list(state -> {
+            Pages.Page<Alias> rows = wanted.read(state, Table.ALIASES, prefix, _ -> true);
+            return new Pages.Page<>(
+                    rows.items().stream().flatMap(alias -> Pointers.resolved(state, alias).stream()).toList(),
+                    rows.next());
+        }, page -> Pages.items(page, call.wire(), Wire::json));
+    }
+
+    /** What it leads to depends on quarantines, so its revision does not tell whether that has changed. */
     private static Row<Alias> row(Call call) {
         String key = Table.key(call.path("model", ModelName::new), call.path("alias", AliasName::new));
-        return Row.of("alias", Table.ALIASES, key, Alias::revision);
+        return new Row<>("alias '" + key + "'",
+                state -> state.get(Table.ALIASES, key).flatMap(alias -> Pointers.resolved(state, alias)), Wire::json,
+                Alias::revision);
     }
 
     private Future<Answer> move(Call call) {

@@ -2,11 +2,7 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.AliasName;
-import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
-import io.althing.registry.ModelName;
-import io.althing.registry.Table;
 import io.althing.registry.Town;
 import java.util.List;
 import java.util.Optional;
@@ -75,37 +71,6 @@ class OverviewFaultsTest extends OverviewSetUp {
         town.confirmAll();
 
         assertThat(needs()).isEmpty();
-    }
-
-    @Test
-    void an_alias_of_a_version_that_was_rolled_back_needs_a_person_until_somebody_sets_it() {
-        var production = new Command.MoveAlias(Town.DIGITS, new AliasName("production"), Town.V2);
-        town.live(Town.V2);
-        town.doesAt(Town.OPERATOR, 0, production);
-        assertThat(needs()).isEmpty();
-
-        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
-        town.confirmAll();
-        assertThat(needs()).singleElement().asString().contains("the alias production still points to digits v2");
-        assertThat(ModelPage.Pointer.of(town.state(), town.state().all(Table.ALIASES, "").getFirst()).quarantined())
-                .isTrue();
-
-        town.doesAt(Town.OPERATOR, town.state().all(Table.ALIASES, "").getFirst().revision(), production);
-        assertThat(needs()).isEmpty();
-    }
-
-    @Test
-    void a_rename_does_not_hide_the_alias_of_a_quarantined_version() {
-        town.live(Town.V2);
-        town.doesAt(Town.OPERATOR, 0, new Command.MoveAlias(Town.DIGITS, new AliasName("production"), Town.V2));
-        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
-        town.confirmAll();
-        town.live(Town.V3);
-        town.does(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(), "a new name"));
-        town.confirmAll();
-        town.does(Town.ADMIN, new CatalogCommand.RenameModel(Town.DIGITS, new ModelName("numbers"), Optional.empty()));
-
-        assertThat(needs()).singleElement().asString().contains("the alias production still points to numbers v2");
     }
 
     private void firstVersionDoesNotLoad() {

@@ -208,17 +208,16 @@ class RollbackDialogTest extends RollbackDialogSetUp {
         assertThat(saidOnceConfirmedBy(Town.EU)).isEqualTo("closed");
     }
 
-    @ParameterizedTest
-    @CsvSource({"Roll back", "Abort"})
+    @Test
     @Tag("long")
-    void an_alias_that_still_points_to_the_version_is_named(String button) throws Exception {
+    void an_alias_that_still_points_to_the_version_after_an_abort_is_named() throws Exception {
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "not needed"));
         Moves.confirm(region, Town.AP);
         String rollout = Moves.rollOut(region, Town.V2, "[\"eu-west\"]", Town.EU, 0);
         var operator = region.as(Town.OPERATOR).with("If-Match", "\"0\"");
         operator.put("/v1/models/digits/aliases/production", "{\"version\": \"v2\"}");
         operator.put("/v1/models/digits/aliases/fallback", "{\"version\": \"v1\"}");
-        press(Town.OPERATOR.id(), button.equals("Abort") ? rollout : MODEL, button);
+        press(Town.OPERATOR.id(), rollout, "Abort");
         assertThat(saidOnceConfirmedBy(Town.EU)).doesNotContain("fallback")
                 .contains("The alias production still points to v2", "althing alias set digits production");
     }

@@ -326,22 +326,12 @@ class VersionsPageTest {
     }
 
     @Test
-    void the_stage_by_which_mlflows_clients_load_is_named_before_a_deletion_and_after_a_rollback() {
+    void the_stage_by_which_mlflows_clients_load_is_named_before_a_deletion() {
         region.propose(Town.OPERATOR,
                 new CatalogCommand.DeclareStage(Town.DIGITS, Town.V2, DeclaredStage.PRODUCTION, false));
         assertThat(page("/console/models/digits")).containsOnlyOnce("MLflow: Production");
         assertThat(page("/console/models/digits/versions/v2/delete")).contains("by the stage Production");
         assertThat(page("/console/models/digits/delete")).contains("by the stage Production");
-
-        Moves.rollOut(region, Town.V1, "[\"ap-south\"]", Town.AP, 4);
-        Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 0);
-        region.propose(Town.OPERATOR,
-                new Command.RollbackModel(Town.DIGITS, Optional.of(Town.V2), Optional.empty(), List.of(), "harm"));
-        assertThat(page("/")).contains("stage Production still gives digits v2");
-
-        region.propose(Town.OPERATOR,
-                new CatalogCommand.DeclareStage(Town.DIGITS, Town.V1, DeclaredStage.PRODUCTION, true));
-        assertThat(page("/")).doesNotContain("still gives");
     }
 
     @Test

@@ -35,8 +35,6 @@ final class AliasCommands {
         ApiClient client = cluster.client("operator");
         ApiResponse now = client.send(ApiRequest.get(path(model, alias)));
         long revision = now.status() == NOT_FOUND ? 0 : now.orThrow().json().path("revision").asLong();
-        QuarantineWarning.why(client, model.value(), version.value(), cluster::progress)
-                .ifPresent(why -> cluster.progress("warning: " + model + " " + version + " is quarantined: " + why));
         ObjectNode body = JsonNodes.object().put("version", version.value());
         return cluster.print(client.need(
                 ApiRequest.put(path(model, alias), body).ifMatch(revision).withKey(UUID.randomUUID().toString())),

@@ -221,18 +221,6 @@ class RolloutAbortTest {
     }
 
     @Test
-    void whoever_moves_an_alias_to_a_quarantined_version_is_told() {
-        us.answer("GET /v1/models/m/aliases/production", 200, "{\"revision\": 7}")
-                .answer("PUT /v1/models/m/aliases/production", 200, "{}")
-                .answer("GET /v1/models/m/versions/v1?consistency=local", 200,
-                        "{\"quarantine\": \"rolled back: slow\"}")
-                .answer("GET /v1/models/m/versions/v0?consistency=local", 200, "{\"quarantine\": null}");
-
-        assertThat(run("alias", "set", "m", "production", "v1")).contains("v1 is quarantined: rolled back: slow");
-        assertThat(run("alias", "set", "m", "production", "v0")).doesNotContain("quarantined");
-    }
-
-    @Test
     void whoever_starts_shows_or_approves_a_rollout_of_a_quarantined_version_is_told() {
         String waiting = ROLLOUT.replace("aborted", "awaiting-approval");
         String version = "GET /v1/models/m/versions/v2?consistency=local";

@@ -40,9 +40,12 @@ public final class Bounds {
     private static final Set<Class<?>> SHORT = Set.of(ModelName.class, VersionId.class, AliasName.class, NodeId.class,
             Region.class, RolloutId.class, RollbackVoteId.class, Sha256.class, GitCommit.class, boolean.class);
 
+    private final int level;
     private int values;
 
-    private Bounds() {}
+    private Bounds(int level) {
+        this.level = level;
+    }
 
     private static boolean mayExceed(RecordComponent component) {
         Class<?> type = component.getType();
@@ -66,7 +69,12 @@ public final class Bounds {
 
     /** The first field that is out of bounds, with its bound; empty if there is none. Fields of the command stand as in a request's body. */
     public static Optional<Rejection> refusal(Proposal proposal) {
-        var bounds = new Bounds();
+        return refusal(proposal, FeatureLevel.ofBuild());
+    }
+
+    /** As a cluster at the {@link FeatureLevel} has it. */
+    public static Optional<Rejection> refusal(Proposal proposal, int level) {
+        var bounds = new Bounds(level);
         return bounds.record(proposal.command()).or(() -> bounds.record(proposal))
                 .map(e -> new Rejection.InvalidField(e.field(), e.value(), e.bound()));
     }
@@ -128,9 +136,10 @@ public final class Bounds {
         return Optional.empty();
     }
 
-    private static Optional<Excess> text(String text, long most) {
-        if (text.length() > most) {
-            return excess(text.length() + " characters", "at most " + most + " characters");
+    private Optional<Excess> text(String text, long most) {
+        int length = Texts.length(text, level);
+        if (length > most) {
+            return excess(length + " characters", "at most " + most + " characters");
         }
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {

@@ -78,8 +78,10 @@ public sealed interface Event {
 
     record TagDeleted(ModelName model, String key) implements Event {}
 
+    /** @param number its number, if its name only looks like one */
     record VersionRegistered(ModelName model, VersionId version, String description, List<Artifact> artifacts,
-            IoSchema ioSchema, Lineage lineage, SortedMap<String, String> metrics) implements Event {}
+            IoSchema ioSchema, Lineage lineage, SortedMap<String, String> metrics,
+            Optional<Long> number) implements Event {}
 
     record ArtifactsVerified(ModelName model, VersionId version, Region region) implements Event {}
 

@@ -2,12 +2,13 @@ package io.althing.registry.rules;
 
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelName;
 import io.althing.registry.Outcome;
+import io.althing.registry.PromptTags;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
@@ -74,7 +75,7 @@ final class CatalogDecisions {
 
     private static Outcome add(DecisionContext context, CatalogCommand.AddModel command) {
         Optional<Outcome> refusal = unfitName(context, command.model(), command.title())
-                .or(() -> unfitModelTags(command.tags(), List.of()));
+                .or(() -> unfitModelTags(context, command.tags(), List.of()));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -102,7 +103,7 @@ final class CatalogDecisions {
         if (!tagsOnly) {
             story.add(new Event.ModelEdited(command.model(), command.description(), command.owner()));
         }
-        return stale(context, command.model()).or(() -> unfitModelTags(command.tags(), command.untag()))
+        return stale(context, command.model()).or(() -> unfitModelTags(context, command.tags(), command.untag()))
                 .orElseGet(() -> tagged(context, story, command.model(), command.tags(), command.untag()));
     }
 
@@ -141,10 +142,11 @@ final class CatalogDecisions {
         return story.accepted();
     }
 
-    private static Optional<Outcome> unfitModelTags(List<TagText> tags, List<String> untag) {
-        return unfitTags(tags, untag).or(() -> tags.stream().filter(tag -> tag.value().length() > CatalogCommand.TEXT)
-                .findFirst().map(tag -> DecisionContext.invalid("tags", tag.key(),
-                        "a model's tag has at most " + CatalogCommand.TEXT + " characters")));
+    private static Optional<Outcome> unfitModelTags(DecisionContext context, List<TagText> tags, List<String> untag) {
+        return unfitTags(tags, untag)
+                .or(() -> tags.stream().filter(tag -> ModelDecisions.length(context, tag.value()) > CatalogCommand.TEXT)
+                        .findFirst().map(tag -> DecisionContext.invalid("tags", tag.key(),
+                                "a model's tag has at most " + CatalogCommand.TEXT + " characters")));
     }
 
     private static Optional<Outcome> unfitTags(List<TagText> tags, List<String> untag) {
@@ -170,13 +172,13 @@ final class CatalogDecisions {
                         VersionDetails.requested(context.state(), model, request).map(VersionDetails::number)
                                 .orElse(0L))))
                 .or(() -> ModelDecisions.unfitLineage(context, model, command.lineage()))
-                .or(() -> unfitVersionTags(new TreeMap<>(), command.tags(), List.of()));
+                .or(() -> unfitVersionTags(context, new TreeMap<>(), command.tags(), List.of()));
         if (refusal.isPresent()) {
             return refusal.get();
         }
         List<Event> events = new ArrayList<>(List.of(
                 new Event.VersionRegistered(model, version, command.description(), command.artifacts(),
-                        command.ioSchema(), command.lineage(), command.metrics()),
+                        command.ioSchema(), command.lineage(), command.metrics(), Optional.empty()),
                 new Event.OriginRecorded(model, version, command.origin(), context.actor().id())));
         if (!command.tags().isEmpty()) {
             events.add(new Event.VersionTagged(model, version, recorded(command.tags()), List.of()));
@@ -203,22 +205,35 @@ final class CatalogDecisions {
                     command.untag()));
         }
         return stale(context, command.model(), command.version())
-                .or(() -> unfitVersionTags(details.tags(), command.tags(), command.untag()))
+                .or(() -> rewritesPrompt(context, command, details))
+                .or(() -> unfitVersionTags(context, details.tags(), command.tags(), command.untag()))
                 .orElseGet(() -> DecisionContext.accept(events));
+    }
+
+    private static Optional<Outcome> rewritesPrompt(DecisionContext context, CatalogCommand.EditVersion command,
+            VersionDetails details) {
+        return Stream.concat(command.tags().stream().map(TagText::key), command.untag().stream())
+                .filter(PromptTags.ALL::contains).findFirst()
+                .filter(_ -> context.follows(FeatureLevel.SAFE_DEFAULTS)
+                        && "true".equals(details.tags().get(PromptTags.MARK)))
+                .map(key -> DecisionContext.invalid("tags", key,
+                        "a prompt's version never changes; register a new version"));
     }
 
     private static List<TagText.Recorded> recorded(List<TagText> tags) {
         return tags.stream().map(TagText::recorded).toList();
     }
 
-    private static Optional<Outcome> unfitVersionTags(SortedMap<String, String> present, List<TagText> tags,
+    private static Optional<Outcome> unfitVersionTags(DecisionContext context, SortedMap<String, String> present,
+            List<TagText> tags,
             List<String> untag) {
         var then = new TreeMap<>(present);
         tags.forEach(tag -> then.put(tag.key(), tag.value()));
         untag.forEach(then::remove);
         return unfitTags(tags, untag).or(() -> Optional.of(then)
                 .filter(all -> all.size() > MOST_TAGS
-                        || all.values().stream().mapToLong(String::length).sum() > TAG_TEXT)
+                        || all.values().stream().mapToLong(text -> ModelDecisions.length(context, text))
+                                .sum() > TAG_TEXT)
                 .map(all -> DecisionContext.invalid("tags", all.size() + " tags",
                         "a version has at most " + MOST_TAGS + " tags, with " + TAG_TEXT + " characters in all")));
     }
@@ -236,7 +251,7 @@ final class CatalogDecisions {
     private static Outcome declare(DecisionContext context, CatalogCommand.DeclareStage command) {
         List<VersionId> others = List.of();
         if (command.archiveOthers()) {
-            if (command.stage() != DeclaredStage.STAGING && command.stage() != DeclaredStage.PRODUCTION) {
+            if (!command.stage().inUse()) {
                 return DecisionContext.invalid("archiveOthers", true, "is only for the stages staging and production");
             }
             others = context.state()
@@ -250,6 +265,8 @@ final class CatalogDecisions {
                     "more than " + MOST_ARCHIVED + " other versions have that stage; archive some of them first");
         }
         var event = new Event.StageDeclared(command.model(), command.version(), command.stage(), others);
-        return stale(context, command.model(), command.version()).orElseGet(() -> DecisionContext.accept(event));
+        return Pointers.refusal(context, command.model(), command.version()).filter(_ -> command.stage().inUse())
+                .or(() -> stale(context, command.model(), command.version()))
+                .orElseGet(() -> DecisionContext.accept(event));
     }
 }

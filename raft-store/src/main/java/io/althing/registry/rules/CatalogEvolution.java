@@ -37,7 +37,7 @@ final class CatalogEvolution {
                 .sorted(Comparator
                         .<ModelVersion>comparingLong(version -> version.version().number().orElse(Long.MAX_VALUE))
                         .thenComparing(ModelVersion::createdAt))
-                .forEach(version -> registered(draft, version));
+                .forEach(version -> registered(draft, version, Optional.empty()));
     }
 
     static void created(Draft draft, ModelName model, Instant at) {
@@ -48,9 +48,9 @@ final class CatalogEvolution {
         }
     }
 
-    static void registered(Draft draft, ModelVersion version) {
+    static void registered(Draft draft, ModelVersion version, Optional<Long> given) {
         if (FeatureLevel.agreed(draft) >= FeatureLevel.CATALOG) {
-            long number = freeNumber(draft, version.model(), version.version())
+            long number = given.or(() -> freeNumber(draft, version.model(), version.version()))
                     .orElse(lastNumber(draft, version.model()) + 1);
             put(draft, new VersionDetails(version.model(), version.version(), number, DeclaredStage.NONE,
                     new TreeMap<>(), Origin.NONE, version.lineage().run(), Optional.empty(), version.createdAt(),

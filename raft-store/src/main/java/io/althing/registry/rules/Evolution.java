@@ -93,7 +93,7 @@ final class Evolution {
                 var version = new ModelVersion(e.model(), e.version(), e.description(), e.artifacts(), e.ioSchema(),
                         e.lineage(), e.metrics(), List.of(), false, Optional.empty(), at.time(), at.index());
                 draft.put(Table.VERSIONS, Table.key(e.model(), e.version()), version);
-                CatalogEvolution.registered(draft, version);
+                CatalogEvolution.registered(draft, version, e.number());
             }
             case Event.ArtifactsVerified e -> version(draft, e.model(), e.version(),
                     v -> v.verified(plus(v.verifiedIn(), e.region()), v.ready(), at.index()));

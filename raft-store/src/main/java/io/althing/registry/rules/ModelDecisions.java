@@ -13,6 +13,7 @@ import io.althing.registry.Region;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
 import io.althing.registry.Tag;
+import io.althing.registry.Texts;
 import io.althing.registry.VersionId;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,11 +49,15 @@ final class ModelDecisions {
             return DecisionContext.refuse(new Rejection.AlreadyExists("model", command.model().value(),
                     "model '" + command.model() + "' exists already; choose another name"));
         }
-        if (command.description().length() > TEXT_LIMIT) {
-            return DecisionContext.invalid("description", command.description().length() + " characters",
+        if (length(context, command.description()) > TEXT_LIMIT) {
+            return DecisionContext.invalid("description", length(context, command.description()) + " characters",
                     "at most " + TEXT_LIMIT + " characters");
         }
         return DecisionContext.accept(new Event.ModelCreated(command.model(), command.description(), command.owner()));
+    }
+
+    static int length(DecisionContext context, String text) {
+        return Texts.length(text, FeatureLevel.agreed(context.state()));
     }
 
     static Outcome setTag(DecisionContext context, Command.SetTag command) {
@@ -63,8 +68,8 @@ final class ModelDecisions {
             return DecisionContext.invalid("key", command.key(),
                     "1 to 128 letters, digits, dots, dashes or underscores");
         }
-        if (command.value().length() > TAG_LIMIT) {
-            return DecisionContext.invalid("value", command.value().length() + " characters",
+        if (length(context, command.value()) > TAG_LIMIT) {
+            return DecisionContext.invalid("value", length(context, command.value()) + " characters",
                     "at most " + TAG_LIMIT + " characters");
         }
         String key = Table.key(command.model(), command.key());
@@ -123,7 +128,8 @@ final class ModelDecisions {
         }
         return unfitLineage(context, command.model(), command.lineage()).orElseGet(() -> DecisionContext
                 .accept(new Event.VersionRegistered(command.model(), command.version(), command.description(),
-                        command.artifacts(), command.ioSchema(), command.lineage(), command.metrics())));
+                        command.artifacts(), command.ioSchema(), command.lineage(), command.metrics(),
+                        VersionNumbers.inPlaceOfName(context, command.model(), command.version()))));
     }
 
     /** Why no further version can get the name. */
@@ -221,8 +227,12 @@ final class ModelDecisions {
             return DecisionContext.noSuch("version", version);
         }
         String key = Table.key(command.model(), command.alias());
-        long revision = context.state().get(Table.ALIASES, key).map(Alias::revision).orElse(0L);
+        long revision = context.state().get(Table.ALIASES, key)
+                .filter(alias -> !context.follows(FeatureLevel.SAFE_DEFAULTS)
+                        || Pointers.resolved(context.state(), alias).isPresent())
+                .map(Alias::revision).orElse(0L);
         return GovernedAlias.refusal(context.state(), command.model(), command.alias())
+                .or(() -> Pointers.refusal(context, command.model(), command.version()))
                 .or(() -> context.staleOrBlind("alias", key, revision)).orElseGet(
                         () -> DecisionContext
                                 .accept(new Event.AliasMoved(command.model(), command.alias(), command.version())));

@@ -98,7 +98,7 @@ public final class Registry {
     /** Says whether the proposal holds and what happens if so. */
     public Outcome decide(RegistryState state, Proposal proposal, Applied at) {
         Command command = proposal.command();
-        Optional<Rejection> forbidden = Bounds.refusal(proposal)
+        Optional<Rejection> forbidden = Bounds.refusal(proposal, FeatureLevel.agreed(state))
                 .or(() -> CommandRules.forbidden(proposal.actor(), command));
         if (forbidden.isPresent()) {
             return DecisionContext.refuse(forbidden.get());
@@ -134,7 +134,8 @@ public final class Registry {
     }
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
-        return GovernedAlias.after(context, SegmentRollbacks.after(context, RolloutEnd.after(context, outcome)));
+        return Pointers.after(context,
+                GovernedAlias.after(context, SegmentRollbacks.after(context, RolloutEnd.after(context, outcome))));
     }
 
     private static Outcome dispatch(DecisionContext context, Command command) {
