@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.registry.Region;
 import io.althing.web.Peers;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -25,13 +26,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the regions' agents last said of themselves: too much and too fleeting for the log. Each agent tells a node of its region; the others ask
+ * What the regions' agents last said of themselves: too much and too fleeting for the log. Each agent tells the node that it uses; the others ask
  * for it, more often while somebody looks. Any thread.
  */
 public final class AgentPages implements AutoCloseable {
@@ -100,8 +102,18 @@ public final class AgentPages implements AutoCloseable {
 
     /** What agents told this node of late, as the objects of a JSON array. */
     public String told() {
-        return "[" + String.join(",", own.values().stream().filter(told -> within(OLD, told.at()))
+        return told(_ -> true);
+    }
+
+    String told(Predicate<String> region) {
+        return "[" + String.join(",", own.values().stream()
+                .filter(told -> within(OLD, told.at()) && region.test(told.page().path("region").asText()))
                 .map(told -> told.page().toString()).toList()) + "]";
+    }
+
+    /** The other nodes' APIs. */
+    List<URI> others() {
+        return others.addresses();
     }
 
     /** What all agents said, a second or two old. Waits for it only if nobody has looked of late, and not for long. */
@@ -125,7 +137,7 @@ public final class AgentPages implements AutoCloseable {
     Instant at() {
         Instant last = seen.at();
         if (!within(RENEWED, last)) {
-            var unused = ask();
+            var _ = ask();
         }
         return last;
     }
@@ -197,6 +209,7 @@ public final class AgentPages implements AutoCloseable {
         try {
             JsonNode answer = Json.READER.readTree(json);
             (answer.isArray() ? answer : answer.path("items")).forEach(pages::add);
+            answer.path("guests").forEach(pages::add);
         } catch (JsonProcessingException e) {
             LOG.debug("another region's node says what cannot be read", e);
         }

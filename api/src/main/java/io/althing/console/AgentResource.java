@@ -1,12 +1,15 @@
 package io.althing.console;
 
+import io.althing.audit.json.Json;
 import io.althing.http.Answer;
 import io.althing.http.Call;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.registry.Command;
+import io.althing.registry.Genesis;
 import io.althing.registry.Region;
+import io.althing.registry.Table;
 import io.althing.registry.rules.Silence;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
@@ -16,13 +19,15 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** What agents say of themselves, kept in memory for whoever looks. */
+/** What agents say of themselves, kept in memory for whoever looks, and which other nodes they can use. */
 public final class AgentResource implements Resource {
     private final AgentPages pages;
     private final RegistryStore store;
+    private final String own;
 
     /** @param pages closed with this */
-    public AgentResource(AgentPages pages, RegistryStore store) {
+    public AgentResource(AgentPages pages, RegistryStore store, Region own) {
+        this.own = own.value();
         this.store = store;
         this.pages = pages;
     }
@@ -30,8 +35,16 @@ public final class AgentResource implements Resource {
     @Override
     public void bind(Routes routes) {
         routes.operation("listAgents", call -> Future.succeededFuture(Answer.bytes("application/json",
-                ("{\"items\":" + pages.told() + "}").getBytes(StandardCharsets.UTF_8))));
+                ("{\"items\":" + pages.told(own::equals) + ",\"guests\":" + pages.told(region -> !region.equals(own))
+                        + "}").getBytes(StandardCharsets.UTF_8))));
+        routes.operation("listPeers", this::peers);
         routes.operation("tellAgentStatus", this::tell);
+    }
+
+    private Future<Answer> peers(Call call) {
+        return call.read(state -> state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""))
+                .map(read -> call.answer(read, Json.object(Map.of("clusterId", Json.string(read.value()), "peers",
+                        Json.array(pages.others().stream().map(peer -> Json.string(peer.toString())).toList())))));
     }
 
     private Future<Answer> tell(Call call) {

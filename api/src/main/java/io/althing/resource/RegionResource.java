@@ -79,7 +79,7 @@ final class RegionResource implements Resource {
 
     private static void requireKey(String field, String key) {
         try {
-            var unused = new VerifyingKey(Base64.getDecoder().decode(key));
+            var _ = new VerifyingKey(Base64.getDecoder().decode(key));
         } catch (IllegalArgumentException e) {
             throw Problems.invalidField(field, "a region's key is the 32 bytes of a public Ed25519 key in base64; with"
                     + " anything else nothing that its agent signs would be taken").asException();
@@ -178,7 +178,7 @@ final class RegionResource implements Resource {
         return new RegionView(view.region(), view.clusterId(), index, view.agreedMillis(), view.policySet(),
                 view.targets(),
                 view.rollouts(), view.rollbackVotes(), view.candidate(), view.proposed(), view.file(), view.global(),
-                view.back(), view.reports(), view.segments());
+                view.back(), view.reports(), view.segments(), view.files());
     }
 
     private static Future<Answer> report(Call call, Command command, String key) {

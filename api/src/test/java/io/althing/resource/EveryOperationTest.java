@@ -97,7 +97,10 @@ class EveryOperationTest {
         assertThat(region.as(Town.ADMIN).get("/v1/tokens").json().getJsonArray("items")).hasSize(1);
         ok(region.as(Town.ADMIN).delete(token), 204);
         ok(region.as(Town.agent(Town.EU)).put("/v1/regions/eu-west/agent", "{\"region\": \"eu-west\"}"), 204);
+        ok(region.as(Town.agent(Town.US)).put("/v1/regions/us-east/agent", "{}"), 204);
         assertThat(region.anyone().get("/v1/agents").json().getJsonArray("items")).hasSize(1);
+        assertThat(region.anyone().get("/v1/agents").json().getJsonArray("guests")).hasSize(1);
+        assertThat(region.anyone().get("/v1/cluster/peers").json().getJsonArray("peers")).isEmpty();
         ok(region.as(Town.ADMIN).put("/v1/regions/eu-west/keys",
                 "{\"publicKeys\": [\"" + BadInputTest.KEY + "\", \"key of eu-west\"]}"),
                 200);

@@ -31,21 +31,24 @@ import java.util.stream.Stream;
  * @param prometheus where requests, errors and latencies are asked for, in place of the agent's own counts
  * @param name of this agent, where its region has several
  * @param upstreamRequests how many requests {@code upstream} gets at a time for each version, 1 to 64; 64 by default
+ * @param otherNodes bases of the APIs to use while {@code api} fails; by default those that the own node names
  */
 public record AgentConfig(String region, URI api, Path token, Path key, Path policy, Path data, Gateway gateway,
         Optional<Operations> operations,
         Optional<URI> upstream, Optional<URI> router,
         Optional<Prometheus> prometheus, Optional<Path> authorities, Optional<List<String>> command,
-        Optional<Integer> modelMemory, Optional<String> name, Optional<Integer> upstreamRequests) {
+        Optional<Integer> modelMemory, Optional<String> name, Optional<Integer> upstreamRequests,
+        Optional<List<URI>> otherNodes) {
     /** @throws IllegalArgumentException if a name or an address is none, two listeners have one address, or a model could not live in its memory */
     public AgentConfig {
-        var unused = new Region(region);
+        var _ = new Region(region);
         if (name.filter(given -> !given.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")).isPresent()) {
             throw new IllegalArgumentException(
                     "name must be a letter or digit, then up to 63 letters, digits, dots, dashes or underscores, such"
                             + " as the host's name, not '" + name.get() + "'");
         }
         ConfigFile.requireAddress("api", api);
+        otherNodes.ifPresent(nodes -> nodes.forEach(address -> ConfigFile.requireAddress("otherNodes", address)));
         router.ifPresent(address -> ConfigFile.requireAddress("router", address));
         upstream.ifPresent(UpstreamRuntime::requireAddress);
         command.ifPresent(words -> ModelCommand.require(words, upstream.orElse(URI.create(""))));
@@ -246,6 +249,6 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 config.gateway.beside(here), config.operations.map(own -> own.beside(here)),
                 config.upstream, config.router, config.prometheus.map(own -> own.beside(here)),
                 config.authorities.map(here::resolveSibling),
-                config.command, config.modelMemory, config.name, config.upstreamRequests);
+                config.command, config.modelMemory, config.name, config.upstreamRequests, config.otherNodes);
     }
 }

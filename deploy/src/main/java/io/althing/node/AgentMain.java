@@ -13,6 +13,8 @@ import io.althing.agent.VersionHost;
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalDamagedException;
 import io.althing.agent.link.HttpRegistryLink;
+import io.althing.agent.link.KeptRegistry;
+import io.althing.agent.link.KnownNodes;
 import io.althing.agent.link.RegistryLink;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Region;
@@ -130,16 +132,17 @@ public final class AgentMain implements AutoCloseable {
                         telemetry.and(new TrafficMeters(meters)), telemetry, GatewayParts.Chance.system(),
                         Optional.of(meters::scrape))));
 
-        var cache = ArtifactCache.open(data.resolve("artifacts"),
-                new RegionArtifacts(node));
-        var link = closeStack.push(new HttpRegistryLink(
-                new HttpRegistryLink.Settings(node, region, PATIENCE), json));
+        var nodes = closeStack.push(new KnownNodes(
+                new KnownNodes.Settings(node, config.otherNodes(), region, signer::sign), data.resolve("nodes"), json));
+        var link = closeStack.push(new HttpRegistryLink(nodes,
+                closeStack.push(new KeptRegistry(data.resolve("registry"), json)), PATIENCE, json));
+        var cache = ArtifactCache.open(data.resolve("artifacts"), new RegionArtifacts(link::node));
         Optional<TrafficRouter> router = router(config, data);
         router.ifPresent(closeStack::push);
         ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
         closeStack.push(background::shutdownNow);
         CompletableFuture<String> cluster = cluster(link, background);
-        var unused = cluster.thenAccept(id -> PrometheusCluster.show(meters, id));
+        var _ = cluster.thenAccept(id -> PrometheusCluster.show(meters, id));
         var agent = closeStack.push(new RegionAgent(
                 AgentSettings.of(region, config.policy(), data.resolve("analyses")).named(config.name()),
                 new AgentParts(link, router.orElse(gateway),
@@ -156,7 +159,7 @@ public final class AgentMain implements AutoCloseable {
     /** The cluster's id, once the node knows it; asks until the background is shut down. */
     private static CompletableFuture<String> cluster(RegistryLink link, ExecutorService background) {
         var id = new CompletableFuture<String>();
-        var unused = background.submit(() -> {
+        var _ = background.submit(() -> {
             while (link.view(RegistryLink.Freshness.LOCAL).get().held().map(RegionView::clusterId)
                     .filter(named -> !named.isEmpty()).map(id::complete).isEmpty()) {
                 Thread.sleep(Duration.ofSeconds(1));
@@ -231,7 +234,7 @@ public final class AgentMain implements AutoCloseable {
                 settings.server());
         var source = new PrometheusSource(settings, http, Clock.systemUTC(), config.prometheus().get().delay(),
                 headers(config.prometheus().get()));
-        var unused = cluster.thenAccept(source::within);
+        var _ = cluster.thenAccept(source::within);
         return new PrometheusObservations(new PrometheusObservations.Parts(own, source,
                 routedElsewhere
                         ? Observations.Counting.REQUESTS

@@ -43,6 +43,7 @@ import io.althing.resource.ReplicationGroup;
 import io.althing.resource.Resources;
 import io.althing.search.AuditIndex;
 import io.althing.search.StateSubjects;
+import io.althing.security.AgentPasses;
 import io.althing.security.Authenticator;
 import io.althing.security.ClusterTokens;
 import io.althing.security.OpenId;
@@ -93,7 +94,7 @@ public final class NodeMain implements AutoCloseable {
             return new NodeMain(closeStack, config, seams, onFatal);
         } catch (Exception e) {
             // whoever interrupted the start wants it to end, not to break off what closing saves
-            var unused = Thread.interrupted();
+            var _ = Thread.interrupted();
             Exception why = explained(e, config.data(), config.data().toFile().getUsableSpace(),
                     path -> Files.isReadable(path) && Files.isWritable(path));
             closeStack.close();
@@ -205,7 +206,8 @@ public final class NodeMain implements AutoCloseable {
             closeStack.push(http::shutdownNow);
             closeStack.push(new Webhooks(webhooks, store, new NodeId(config.node()), http, clock, meters));
         }
-        var callers = new ArrayList<Authenticator>(List.of(tokens, closeStack.push(new ClusterTokens(store, clock))));
+        var callers = new ArrayList<Authenticator>(List.of(tokens, closeStack.push(new ClusterTokens(store, clock)),
+                new AgentPasses(store, new Ed25519Check(), clock)));
         config.api().openId().ifPresent(provider -> {
             HttpClient http = Http.client();
             closeStack.push(http::shutdownNow);

@@ -11,24 +11,25 @@ import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.function.Supplier;
 
-/** Artifacts from the region's own node. */
+/** Artifacts from the node that the agent uses. */
 final class RegionArtifacts implements ArtifactSource {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final int OK = 200;
 
     private static final Duration CONNECTING = Duration.ofSeconds(5);
     private final HttpClient http;
-    private final Peers node;
+    private final Supplier<Peers> current;
 
-    /** @param node the region's one */
-    RegionArtifacts(Peers node) {
-        this.node = node;
-        this.http = node.client(CONNECTING);
+    RegionArtifacts(Supplier<Peers> current) {
+        this.current = current;
+        this.http = current.get().client(CONNECTING);
     }
 
     @Override
     public InputStream open(Sha256 digest) throws IOException {
+        Peers node = current.get();
         URI address = node.addresses().getFirst().resolve("/v1/artifacts/" + digest);
         try {
             HttpResponse<InputStream> answer = Http.send(http, node.request(address).timeout(PATIENCE).build(),

@@ -7,6 +7,7 @@ import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.RegisteredFiles;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import io.althing.serving.gateway.ArtifactCache;
@@ -47,7 +48,7 @@ final class GatewayHost implements VersionHost {
     private record Key(ModelName model, VersionId version) {}
 
     /** What a loaded version has on disk. */
-    private record Loaded(Path directory, List<ArtifactCache.Pin> pins) {}
+    private record Loaded(RegisteredFiles files, Path directory, List<ArtifactCache.Pin> pins) {}
 
     GatewayHost(Gateway gateway, ArtifactCache cache) {
         this.gateway = gateway;
@@ -60,12 +61,28 @@ final class GatewayHost implements VersionHost {
         Lock turn = turn(key);
         turn.lock();
         try {
+            if (differs(version)) {
+                release(version.model(), version.version());
+            }
+            if (differs(version)) {
+                throw new IOException("other files under the same name still have users");
+            }
             if (!gateway.installed(version.model()).contains(version.version())) {
                 install(key, version);
             }
         } finally {
             turn.unlock();
         }
+    }
+
+    private boolean differs(ModelVersion version) {
+        return files(version.model(), version.version()).filter(own -> !own.equals(RegisteredFiles.of(version)))
+                .isPresent();
+    }
+
+    @Override
+    public Optional<RegisteredFiles> files(ModelName model, VersionId version) {
+        return Optional.ofNullable(loaded.get(new Key(model, version))).map(Loaded::files);
     }
 
     private Lock turn(Key key) {
@@ -93,7 +110,7 @@ final class GatewayHost implements VersionHost {
                 ArtifactCache.clear(directory);
                 throw e;
             }
-            loaded.put(key, new Loaded(directory, pins));
+            loaded.put(key, new Loaded(RegisteredFiles.of(version), directory, pins));
         } catch (ModelLoadException e) {
             pins.forEach(ArtifactCache.Pin::close);
             if (!e.lasting()) {

@@ -101,7 +101,7 @@ public final class RegionAgent implements AutoCloseable {
                 .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("agent-" + settings.region()).factory());
         thread = Optional.of(own);
         listen(this::wake);
-        Future<?> unused = own.scheduleWithFixedDelay(this::pulse, 0, settings.pulse().toMillis(),
+        var _ = own.scheduleWithFixedDelay(this::pulse, 0, settings.pulse().toMillis(),
                 TimeUnit.MILLISECONDS);
     }
 
@@ -203,6 +203,7 @@ public final class RegionAgent implements AutoCloseable {
         analyses.shareWith(lease.agents());
         learnTraffic(view.get(), now);
         retries.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
+        dropUnregistered(view.get(), now);
         LocalState local = localState();
         AgentPlan plan = AgentPlan.plan(view.get(), local, now);
         retries.planned(plan.faults(), now);
@@ -220,6 +221,14 @@ public final class RegionAgent implements AutoCloseable {
             }
         }
         return acted;
+    }
+
+    /** Before each plan, which would confirm a version by its name. The first turn takes the users away, the second unloads. */
+    private void dropUnregistered(RegionView view, AgentTime now) {
+        for (int turn = 0; turn < 2 && session.contact().linearizable(); turn++) {
+            Unregistered.actions(view, executor.placed(), executor.installations().hosted(), parts.host())
+                    .forEach(action -> act(action, view, now));
+        }
     }
 
     /** Whether a move was planned beside a stable version that has left since, and might bring it back. */

@@ -22,11 +22,15 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the agent's view of the registry. News is read from the node's own state, so that a rollback waits for no quorum far away. Now and then,
  * and as long as no quorum is known to be there, the view is read linearizably, which shows that there is one. A view never replaces a newer one.
+ * An agent that hears no node after its start goes by the view that it has kept, as it would by that of a node without a quorum.
  */
 final class RegistrySession {
     private static final Logger LOG = LoggerFactory.getLogger(RegistrySession.class);
     /** After this long an answer is not waited for any more. */
     private static final Duration LOST = Duration.ofSeconds(20);
+
+    /** How long the nodes have to answer at the start, before the kept view brings back a version that may have been rolled back since. */
+    private static final Duration FIRST_ANSWER = Duration.ofSeconds(3);
 
     private static final int AT_REST = 4;
     private static final int ASKED_WITHIN = 4;
@@ -36,6 +40,10 @@ final class RegistrySession {
     private final Duration refresh;
     private final Rarely warnings = new Rarely(System::nanoTime);
     private Optional<RegionView> view = Optional.empty();
+    private final long started;
+    private boolean unanswered;
+    /** The kept view, until a node gives one. */
+    private Optional<RegionView> kept = Optional.empty();
     private LocalState.Contact contact;
     /** When the questions were asked whose answers are due; one of each kind at a time. */
     private final Map<Freshness, Long> asked = new EnumMap<>(Freshness.class);
@@ -52,6 +60,7 @@ final class RegistrySession {
         this.refresh = refresh;
         this.contact = new LocalState.Contact(start.nanos(), false, 0);
         this.lastAsked = start.nanos();
+        this.started = start.nanos();
     }
 
     /** Something happened: read the view soon. */
@@ -68,6 +77,9 @@ final class RegistrySession {
      * @param atRest whether nothing is under way that an old view could hold up; events tell of what begins
      */
     void askIfDue(AgentTime now, boolean atRest) {
+        if (unanswered && view().isEmpty() && now.since(started).compareTo(FIRST_ANSWER) >= 0) {
+            withoutNode();
+        }
         if (now.since(lastAsked).compareTo(atRest ? refresh.multipliedBy(AT_REST) : pace()) >= 0) {
             wanted.add(Freshness.LINEARIZABLE);
         }
@@ -82,6 +94,16 @@ final class RegistrySession {
                 wanted.remove(freshness);
                 ask(freshness, now);
             }
+        }
+    }
+
+    private void withoutNode() {
+        unanswered = false;
+        kept = link.lastView();
+        if (kept.isPresent() || warnings.says("no view")) {
+            LOG.warn("{} until a node answers ({}); start the node, or check api, authorities and token in the agent's"
+                    + " configuration", kept.isPresent() ? "the last stable versions are served" : "no model is loaded",
+                    trouble.orElse("no answer"));
         }
     }
 
@@ -119,13 +141,13 @@ final class RegistrySession {
             }
             if (view.filter(v -> v.index() > accepted.value().index()).isEmpty()) {
                 view = Optional.of(accepted.value());
+                kept = Optional.empty();
             }
         } else if (linearizable) {
             lost(answer.words());
             ask(Freshness.LOCAL, since);
-        } else if (view.isEmpty() && warnings.says("no view")) {
-            LOG.warn("no model is loaded until this agent's node answers ({}); start the node, or check api,"
-                    + " authorities and token in the agent's configuration", answer.words());
+        } else {
+            unanswered = true;
         }
     }
 
@@ -157,7 +179,7 @@ final class RegistrySession {
     }
 
     Optional<RegionView> view() {
-        return view;
+        return view.or(() -> kept);
     }
 
     LocalState.Contact contact() {

@@ -201,8 +201,8 @@ final class RouterReadings {
     static Optional<String> astray(RegionView view, ActualWeights served) {
         if (view.targets().stream().noneMatch(target -> target.model().equals(served.model()))) {
             return served.stable().map(version -> "the router serves " + served.model() + " " + version
-                    + ", which the restored registry lacks in this region: no rollback reaches it. Register it under "
-                    + "a new version name, since the loaded files would stay under this one, and roll it out");
+                    + ", which the restored registry lacks in this region: no rollback reaches it. Stop it at the router, or "
+                    + "roll it out again");
         }
         return view.targets().stream()
                 .filter(target -> target.model().equals(served.model()) && target.confirmed()

@@ -3,6 +3,7 @@ package io.althing.agent;
 import io.althing.canary.ReferenceProfile;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.RegisteredFiles;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import io.althing.serving.gateway.ArtifactCache;
@@ -52,6 +53,11 @@ public interface VersionHost {
      * @return a question that blocks, and answers why the server does not have the version now
      */
     default Optional<Supplier<Optional<String>>> probe(ModelName model, VersionId version) {
+        return Optional.empty();
+    }
+
+    /** The files from which an installed version was loaded; empty where somebody else loads versions. At once. */
+    default Optional<RegisteredFiles> files(ModelName model, VersionId version) {
         return Optional.empty();
     }
 

@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.RegisteredFiles;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import io.althing.serving.gateway.Rehearsal;
@@ -9,6 +10,7 @@ import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.function.Supplier;
 /** Loads everything but what is broken or away; versions answer recorded requests as they answer users. */
 final class FakeHost implements VersionHost {
     final Set<VersionId> loaded = new HashSet<>();
+    final Map<VersionId, RegisteredFiles> files = new HashMap<>();
     /** Whether somebody else's server runs the versions. */
     boolean upstream;
     /** Versions about which that server says nothing until {@link #answer}. */
@@ -48,12 +51,20 @@ final class FakeHost implements VersionHost {
         if (away.contains(version.version())) {
             throw new IOException("its server does not answer");
         }
-        loaded.add(version.version());
+        if (loaded.add(version.version())) {
+            files.put(version.version(), RegisteredFiles.of(version));
+        }
+    }
+
+    @Override
+    public Optional<RegisteredFiles> files(ModelName model, VersionId version) {
+        return Optional.ofNullable(files.get(version)).filter(own -> own.model().equals(model));
     }
 
     @Override
     public void release(ModelName model, VersionId version) {
         loaded.remove(version);
+        files.remove(version);
     }
 
     @Override

@@ -61,8 +61,11 @@ public final class FakeLink implements RegistryLink {
     /** Whether views lack the counts of a vote, as those of an earlier build do. */
     boolean withoutCounts;
     int blobsRead;
+    /** What the agent finds on its disk. */
+    Optional<RegionView> kept = Optional.empty();
     private boolean backedUp;
     private long leap;
+    private Optional<RegionView> restored = Optional.empty();
     private Trouble trouble = Trouble.NONE;
     private Optional<RegionView> applied = Optional.empty();
 
@@ -97,6 +100,12 @@ public final class FakeLink implements RegistryLink {
         leap += 180_000_000_000_000L;
     }
 
+    /** Views come from this other registry from now on. */
+    void restore(RegistryStore backup) {
+        restored = Optional
+                .of(backup.read(NOW, state -> RegionView.of(state, region, 180_000_000_000_000L)).join().value());
+    }
+
     /** A moment passes. */
     void passes() {
         if (trouble == Trouble.DISTANCE) {
@@ -128,10 +137,16 @@ public final class FakeLink implements RegistryLink {
         if (trouble == Trouble.QUORUM_FAR && freshness == Freshness.LINEARIZABLE) {
             return new CompletableFuture<>();
         }
-        RegionView whole = read(state -> RegionView.of(state, region, store.status().appliedIndex() + leap));
+        RegionView whole = restored
+                .orElseGet(() -> read(state -> RegionView.of(state, region, store.status().appliedIndex() + leap)));
         RegionView view = withoutCounts ? withoutCounts(whole) : whole;
         applied = Optional.of(view);
         return CompletableFuture.completedFuture(new RegistryAnswer.Accepted<>(view, view.index()));
+    }
+
+    @Override
+    public Optional<RegionView> lastView() {
+        return kept;
     }
 
     private static RegionView withoutCounts(RegionView view) {
@@ -139,7 +154,7 @@ public final class FakeLink implements RegistryLink {
                 vote.votes(), vote.rules(), Optional.empty())).toList();
         return new RegionView(view.region(), view.clusterId(), view.index(), view.agreedMillis(), view.policySet(),
                 view.targets(), view.rollouts(), votes, view.candidate(), view.proposed(), view.file(), view.global(),
-                view.back(), view.reports(), view.segments());
+                view.back(), view.reports(), view.segments(), view.files());
     }
 
     private <T> T read(Function<RegistryState, T> query) {

@@ -14,6 +14,7 @@ import io.althing.registry.Lineage;
 import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Region;
+import io.althing.registry.RegisteredFiles;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import io.althing.serving.gateway.ArtifactCache;
@@ -219,6 +220,20 @@ class GatewayHostTest {
             assertThat(laidOut()).isEqualTo(1);
             host.release(DIGITS, V1);
             return assertThat(onDisk()).isZero();
+        });
+    }
+
+    @Test
+    void other_files_under_a_loaded_name_replace_it_unless_it_has_users() throws Exception {
+        ModelVersion lost = version(V1, model());
+        ModelVersion registered = version(V1, model(), artifact("weights.bin", "bin", Blob.of(new byte[9])));
+        hosting(new OnnxRuntimeModels(), (host, gateway) -> {
+            host.install(lost);
+            host.install(registered);
+            gateway.apply(new RouteTarget(DIGITS, 1, Optional.of(V1), Optional.empty()));
+
+            assertThatThrownBy(() -> host.install(lost)).isInstanceOf(IOException.class);
+            return assertThat(host.files(DIGITS, V1)).contains(RegisteredFiles.of(registered));
         });
     }
 

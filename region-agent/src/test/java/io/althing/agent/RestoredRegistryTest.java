@@ -5,8 +5,11 @@ import static io.althing.agent.World.EU;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Event;
+import io.althing.registry.RegisteredFiles;
 import io.althing.registry.RolloutId;
+import io.althing.registry.Sha256;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +43,30 @@ class RestoredRegistryTest {
 
         world.until("the version is quarantined", () -> !world.events(Event.VersionQuarantined.class).isEmpty());
         assertThat(world.events(Event.LocalRollbackReported.class)).hasSize(1);
+    }
+
+    @Test
+    void it_unloads_a_model_that_the_backup_lacks(@TempDir Path elsewhere) {
+        try (World backup = new World(elsewhere)) {
+            link.restore(backup.store());
+        }
+
+        world.until("nothing is loaded", () -> world.station(EU).host.loaded.isEmpty());
+        assertThat(world.station(EU).router.actual(World.DIGITS).stable()).isEmpty();
+    }
+
+    @Test
+    void it_loads_a_version_again_whose_name_stands_for_other_files() {
+        Station eu = world.station(EU);
+        RegisteredFiles registered = eu.host.files.put(World.V1,
+                new RegisteredFiles(World.DIGITS, World.V1, Sha256.of("files of the lost cluster")));
+
+        link.restore();
+
+        world.until("the registered files are loaded",
+                () -> eu.host.files(World.DIGITS, World.V1).equals(Optional.ofNullable(registered)));
+        world.until("they are served", () -> world.serves(EU, World.V1));
+        assertThat(eu.router.history().reversed().get(1).stable()).isEmpty();
     }
 
     @Test

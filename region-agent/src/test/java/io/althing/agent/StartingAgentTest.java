@@ -9,8 +9,10 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.althing.agent.plan.Team;
 import io.althing.registry.rules.RegionView;
+import io.althing.serving.route.FenceStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +52,7 @@ class StartingAgentTest {
             world.serving();
 
             assertThat(RouterReadings.astray(restored, world.station(EU).router.actual(DIGITS)))
-                    .hasValueSatisfying(trouble -> assertThat(trouble).contains("digits v1", "a new version name"));
+                    .hasValueSatisfying(trouble -> assertThat(trouble).contains("digits v1", "no rollback reaches it"));
         }
     }
 
@@ -68,6 +70,57 @@ class StartingAgentTest {
         }
         assertThat(lines.list).map(ILoggingEvent::getFormattedMessage)
                 .filteredOn(line -> line.startsWith("no model is loaded until")).hasSize(1);
+    }
+
+    /** An agent that starts with the region's present view on its disk, and hears no node. */
+    private static Station withoutNode(World world, FakeRouter router, long index) {
+        Station station = world.second(EU, router);
+        station.link.kept = Optional.of(world.read(state -> RegionView.of(state, EU, index)));
+        station.link.now(FakeLink.Trouble.CUT);
+        return station;
+    }
+
+    @Test
+    void without_any_node_an_agent_serves_the_kept_stable_version_and_no_canary(@TempDir Path directory) {
+        try (World world = new World(directory).serving()) {
+            world.rollout(World.V2, EU);
+            world.until("the canary runs", () -> world.weight(EU) > 0);
+            Station alone = withoutNode(world, new FakeRouter(), 1_000);
+
+            world.passes(2_000);
+            assertThat(alone.host.loaded).as("the nodes have their time").isEmpty();
+            world.passes(2_000);
+            assertThat(alone.router.actual(DIGITS).stable()).contains(World.V1);
+            assertThat(alone.router.weight(DIGITS)).isZero();
+        }
+    }
+
+    @Test
+    void it_serves_what_it_served_last_if_the_kept_target_does_not_load(@TempDir Path directory) {
+        try (World world = new World(directory).serving()) {
+            var router = new FakeRouter();
+            router.restartWith(new FenceStore.Fence(DIGITS, 1, Optional.of(World.V2)));
+            world.away.add(World.V1);
+            withoutNode(world, router, 1_000);
+
+            world.until("it serves", () -> router.actual(DIGITS).stable().isPresent());
+            assertThat(router.actual(DIGITS).stable()).contains(World.V2);
+            assertThat(router.actual(DIGITS).index()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void any_nodes_view_replaces_the_kept_one(@TempDir Path directory) {
+        try (World world = new World(directory).serving()) {
+            Station alone = withoutNode(world, new FakeRouter(), Long.MAX_VALUE);
+            world.passes(5_000);
+
+            alone.link.now(FakeLink.Trouble.NONE);
+            world.rollout(World.V2, EU);
+
+            world.until("it follows the rollout", () -> alone.router.weight(DIGITS) > 0);
+            assertThat(alone.router.actual(DIGITS).stable()).contains(World.V1);
+        }
     }
 
     @Test

@@ -2,11 +2,13 @@ package io.althing.agent;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.althing.agent.link.KnownNodes;
 import io.althing.agent.link.RegistryAnswer;
 import io.althing.agent.link.RegistryLink;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.codec.RecordJson;
+import io.althing.registry.AgentPass;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.ModelName;
@@ -20,11 +22,16 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 
 /** The part of a node's HTTP face that agents use, over a fake link to the registry. */
 public final class StubNode implements AutoCloseable {
@@ -34,7 +41,22 @@ public final class StubNode implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch closed = new CountDownLatch(1);
 
+    private final Predicate<String> tokens;
+    private final AtomicInteger listeners = new AtomicInteger();
+    private volatile List<String> peers = List.of();
+
+    /** The agent's own node, which knows its token. */
     public StubNode(FakeLink registry, RecordJson json) throws IOException {
+        this(registry, json, "secret"::equals);
+    }
+
+    /** A node that knows the agent by its pass alone. */
+    public static StubNode ofAnotherRegion(FakeLink registry, RecordJson json) throws IOException {
+        return new StubNode(registry, json, token -> AgentPass.in(token).isPresent());
+    }
+
+    private StubNode(FakeLink registry, RecordJson json, Predicate<String> tokens) throws IOException {
+        this.tokens = tokens;
         this.registry = registry;
         this.json = json;
         this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -47,11 +69,21 @@ public final class StubNode implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
     }
 
+    /** From now on it has this peer. */
+    public void names(URI peer) {
+        peers = List.of(peer.toString());
+    }
+
+    /** How many streams of events were opened. */
+    public int listeners() {
+        return listeners.get();
+    }
+
     private void answer(HttpExchange exchange) throws IOException {
         String[] path = exchange.getRequestURI().getPath().substring("/v1/".length()).split("/");
         try (exchange) {
             boolean local = String.valueOf(exchange.getRequestURI().getQuery()).contains("local");
-            if (!"Bearer secret".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
+            if (!tokens.test(exchange.getRequestHeaders().getFirst("Authorization").substring("Bearer ".length()))) {
                 send(exchange, 401, problem("authentication-required", "send a token", ""));
             } else if (path[0].equals("events")) {
                 events(exchange);
@@ -69,11 +101,21 @@ public final class StubNode implements AutoCloseable {
     private void get(HttpExchange exchange, String[] path, boolean local) throws IOException {
         switch (path[0]) {
             case "regions" -> reply(exchange,
-                    registry.view(local ? RegistryLink.Freshness.LOCAL : RegistryLink.Freshness.LINEARIZABLE).join(),
+                    await(registry.view(local ? RegistryLink.Freshness.LOCAL : RegistryLink.Freshness.LINEARIZABLE)),
                     view -> json.write(RegionView.class, view));
+            case "cluster" -> reply(exchange, await(registry.view(RegistryLink.Freshness.LINEARIZABLE)),
+                    view -> json.write(KnownNodes.Peering.class, new KnownNodes.Peering(view.clusterId(), peers)));
             case "blobs" -> reply(exchange, registry.blob(new Sha256(path[1])).join(), Blob::bytes);
             default -> reply(exchange, registry.version(new ModelName(path[1]), new VersionId(path[3])).join(),
                     version -> json.write(ModelVersion.class, version));
+        }
+    }
+
+    private static <T> T await(Future<T> answer) throws IOException {
+        try {
+            return answer.get();
+        } catch (InterruptedException | ExecutionException e) {
+            throw new IOException(e);
         }
     }
 
@@ -154,6 +196,7 @@ public final class StubNode implements AutoCloseable {
         OutputStream out = exchange.getResponseBody();
         var something = new java.util.concurrent.LinkedBlockingQueue<Integer>();
         registry.onEvent(() -> something.add(1));
+        listeners.incrementAndGet();
         try {
             for (int id = 0; closed.getCount() > 0; id++) {
                 out.write(("id: " + id + ".0\ndata: {}\n\n").getBytes(StandardCharsets.UTF_8));

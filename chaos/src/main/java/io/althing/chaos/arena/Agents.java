@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** One {@code althing agent} process for each region, with its gateway, beside the region's first node. */
+/** One {@code althing agent} process for each region, with its gateway, beside the region's first node. It uses no other node: that way would lead past the faults. */
 public final class Agents implements Gateways, AutoCloseable {
     private static final List<String> FLAGS = JvmFlags.of("drilled");
 
@@ -79,7 +79,7 @@ public final class Agents implements Gateways, AutoCloseable {
                 files.regionKey(node.region()).toAbsolutePath(),
                 node.directory().resolve("agent/policy.yaml").toAbsolutePath(), Path.of("data"), gateway,
                 Optional.of(operations), upstream, Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty()));
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(List.of())));
         return home;
     }
 

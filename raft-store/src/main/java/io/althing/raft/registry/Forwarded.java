@@ -5,11 +5,15 @@ import io.althing.raft.formation.Member;
 import io.althing.registry.Actor;
 import io.althing.registry.Actor.Role;
 import io.althing.registry.Bounds;
+import io.althing.registry.Command;
 import io.althing.registry.Proposal;
 import io.althing.registry.Rejection;
+import io.althing.registry.SignedStatement;
+import java.util.List;
 import java.util.Optional;
 
-/** What another member sends on, judged before it enters the log: a node speaks for people, for itself and for its own region's agents. */
+/** What another member sends on, judged before it enters the log: a node speaks for people, for itself and for its own region's agents.
+ * For other agents it passes on heartbeats, and what their region signs. */
 public final class Forwarded {
     private Forwarded() {}
 
@@ -24,11 +28,17 @@ public final class Forwarded {
         if (!proposal.node().equals(sender.node())) {
             return Optional.of("node " + sender.node() + " sent a request that names node " + proposal.node());
         }
-        if (!speaksFor(sender, proposal.actor())) {
+        if (!speaksFor(sender, proposal.actor()) && !passesOn(proposal)) {
             return Optional.of("node " + sender.node() + " of region " + sender.region() + " cannot speak for '"
                     + proposal.actor().id() + "': it speaks for people, services, itself and its own region's agents");
         }
         return Bounds.refusal(proposal).map(Rejection::detail);
+    }
+
+    private static boolean passesOn(Proposal proposal) {
+        return proposal.actor().kind() == Actor.Kind.AGENT && proposal.actor().roles().equals(List.of(Role.AGENT))
+                && (proposal.command() instanceof Command.SendHeartbeat
+                        || SignedStatement.signature(proposal.command()).isPresent());
     }
 
     private static boolean speaksFor(Member sender, Actor actor) {

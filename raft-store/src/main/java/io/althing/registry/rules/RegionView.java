@@ -17,6 +17,7 @@ import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegisteredFiles;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
@@ -47,18 +48,21 @@ import java.util.TreeMap;
  * @param back which version each model would go back to if the one served now were taken back
  * @param reports what the registry has heard of the region; empty while the cluster takes no such reports
  * @param segments those whose models have a target in the region, in the order in which a gateway tries them
+ * @param files of the versions that the targets and {@code back} name
  */
 public record RegionView(Region region, String clusterId, long index, long agreedMillis, long policySet,
         List<ServingTarget> targets, List<Part> rollouts, List<RollbackVoteView> rollbackVotes,
         Optional<PolicySet> candidate,
         List<RegionPolicy> proposed, Optional<RegionPolicyFile> file, GlobalPolicy global,
-        SortedMap<ModelName, VersionId> back, Optional<Reports> reports, List<SegmentView> segments) {
+        SortedMap<ModelName, VersionId> back, Optional<Reports> reports, List<SegmentView> segments,
+        List<RegisteredFiles> files) {
     public RegionView {
         targets = List.copyOf(targets);
         rollouts = List.copyOf(rollouts);
         rollbackVotes = List.copyOf(rollbackVotes);
         proposed = List.copyOf(proposed);
         segments = List.copyOf(segments);
+        files = List.copyOf(files);
         back = Collections.unmodifiableSortedMap(new TreeMap<>(back));
     }
 
@@ -68,7 +72,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
             Optional<PolicySet> candidate, List<RegionPolicy> proposed, Optional<RegionPolicyFile> file,
             GlobalPolicy global, SortedMap<ModelName, VersionId> back) {
         this(region, clusterId, index, agreedMillis, policySet, targets, rollouts, rollbackVotes, candidate, proposed,
-                file, global, back, Optional.empty(), List.of());
+                file, global, back, Optional.empty(), List.of(), List.of());
     }
 
     /** @param sharedCanary the main model's rollout whose canary has files that the segment serves in the region */
@@ -144,18 +148,19 @@ public record RegionView(Region region, String clusterId, long index, long agree
                 .sorted(Comparator.comparing(ServingTarget::model)).toList();
         Optional<PolicySet> candidate = state.get(Table.POLICY_SETS, Table.ordinal(policies.candidate()))
                 .filter(e -> e.state() == PolicySet.State.CANDIDATE);
+        SortedMap<ModelName, VersionId> back = back(state, targets);
         return new RegionView(region, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), index,
                 state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis(), policies.active(), targets,
                 parts(state, region), rollbackVotes(state, region),
                 candidate, candidate.stream().flatMap(e -> e.files().values().stream())
                         .flatMap(digest -> state.get(Table.PINNED_POLICIES, digest.value()).stream()).toList(),
                 state.get(Table.REGION_POLICIES, region.value()), Policies.global(state, policies.active()),
-                back(state, targets), FeatureLevel.agreed(state) < FeatureLevel.REGIONS
+                back, FeatureLevel.agreed(state) < FeatureLevel.REGIONS
                         ? Optional.empty()
                         : Optional.of(new Reports(Silence.heartbeatDue(state, region),
                                 state.all(Table.REPORTED_JOURNALS, region + "/"),
                                 state.get(Table.AGENTS, region.value()))),
-                segments(state, targets));
+                segments(state, targets), WantedFiles.of(state, targets, back));
     }
 
     private static List<SegmentView> segments(RegistryState state, List<ServingTarget> targets) {

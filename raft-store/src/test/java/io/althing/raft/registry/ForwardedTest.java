@@ -49,6 +49,15 @@ class ForwardedTest {
     }
 
     @Test
+    void it_passes_on_heartbeats_and_signed_statements_of_any_agent_and_of_no_other_node() {
+        for (Command command : List.of(new Command.SendHeartbeat(Town.US),
+                new Command.ReportUnservable(Town.DIGITS, Town.US, 1, Town.V1, "no file", Town.signed(Town.US)))) {
+            assertThat(objection(by(Town.agent(Town.US), command))).isEmpty();
+            assertThat(objection(by(Town.node(Town.US), command))).isPresent();
+        }
+    }
+
+    @Test
     void agents_and_nodes_of_other_regions_and_other_nodes_controllers_are_refused() {
         var homeless = new Actor("node-us-east", Actor.Kind.NODE, Optional.empty(), List.of(Actor.Role.NODE), "node",
                 Optional.empty());

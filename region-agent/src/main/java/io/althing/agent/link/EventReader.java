@@ -43,24 +43,31 @@ final class EventReader implements AutoCloseable {
 
     private void run() {
         while (!closed) {
-            try (EventSource events = source.open()) {
-                wake.run();
-                read(events);
-            } catch (IOException e) {
-                if (!closed) {
-                    LOG.debug("the event stream broke ({}); it is opened again", e.getMessage());
-                }
-            } catch (InterruptedException e) {
-                return;
-            } catch (RuntimeException | Error e) {
-                LOG.error("the event stream could not be read; it is opened again", e);
-            }
             try {
+                listen();
                 Thread.sleep(AGAIN);
-            } catch (InterruptedException e) {
-                return;
+            } catch (InterruptedException _) {
+                LOG.debug("the event stream is closed, or opened at another node");
             }
         }
+    }
+
+    private void listen() throws InterruptedException {
+        try (EventSource events = source.open()) {
+            wake.run();
+            read(events);
+        } catch (IOException e) {
+            if (!closed) {
+                LOG.debug("the event stream broke ({}); it is opened again", e.getMessage());
+            }
+        } catch (RuntimeException | Error e) {
+            LOG.error("the event stream could not be read; it is opened again", e);
+        }
+    }
+
+    /** Ends the stream, and opens it again at once. */
+    void reopen() {
+        thread.ifPresent(Thread::interrupt);
     }
 
     private void read(EventSource events) throws IOException {

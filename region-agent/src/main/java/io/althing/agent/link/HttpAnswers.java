@@ -79,6 +79,11 @@ final class HttpAnswers {
                 : RegistryAnswer.Rejected.FOREIGN + response.status();
     }
 
+    /** Whether a refusal is a node's own, and not that of a proxy before it. */
+    static boolean byNode(NodeClient.Response response) {
+        return problem(response).path("type").asText("").startsWith(TYPES);
+    }
+
     private static JsonNode problem(NodeClient.Response response) {
         try {
             return Optional.ofNullable(JSON.readTree(response.body())).orElseGet(JSON::createObjectNode);

@@ -13,7 +13,6 @@ import io.althing.web.EventSource;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -24,42 +23,49 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The link over HTTP, to the API of the region's own node. */
+/** The link over HTTP, to the API of the region's own node, or of another while that one fails. */
 public final class HttpRegistryLink implements RegistryLink {
     private static final Logger LOG = LoggerFactory.getLogger(HttpRegistryLink.class);
 
-    private final Settings settings;
+    private final Region region;
+    private final KeptRegistry kept;
     private final RecordJson json;
-    private final NodeClient node;
+    private final Failover node;
     /** For the stream of events. */
     private final HttpClient client;
     private volatile Optional<EventReader> events = Optional.empty();
 
     /**
-     * Where and as whom.
+     * A link that connects by itself. It closes neither of the first two.
      *
-     * @param node the region's own, with the agent's token
      * @param deadline for the node to find a quorum; the answer is waited for half a second longer
      */
-    public record Settings(Peers node, Region region, Duration deadline) {
-        private HttpRequest.Builder request(String path) {
-            return node.request(node.addresses().getFirst().resolve(path));
-        }
+    public HttpRegistryLink(KnownNodes nodes, KeptRegistry kept, Duration deadline, RecordJson json) {
+        this.region = nodes.region();
+        this.kept = kept;
+        this.json = json;
+        this.node = new Failover(nodes, deadline, json);
+        this.client = node.node().client(deadline);
     }
 
-    /** A link that connects when it is used. */
-    public HttpRegistryLink(Settings settings, RecordJson json) {
-        this.settings = settings;
-        this.json = json;
-        this.node = new NodeClient(settings.node(), settings.deadline());
-        this.client = settings.node().client(settings.deadline());
+    /** The node that is used now, and what it is shown. */
+    public Peers node() {
+        return node.node();
     }
 
     @Override
     public CompletableFuture<RegistryAnswer<RegionView>> view(Freshness freshness) {
         String consistency = freshness == Freshness.LINEARIZABLE ? "linearizable" : "local";
-        return get("/v1/regions/" + settings.region() + "/view?consistency=" + consistency,
-                body -> json.read(RegionView.class, body, RecordJson.Reading.TOLERANT));
+        return get("/v1/regions/" + region + "/view?consistency=" + consistency, body -> {
+            RegionView view = json.read(RegionView.class, body, RecordJson.Reading.TOLERANT);
+            kept.keep(view);
+            return view;
+        });
+    }
+
+    @Override
+    public Optional<RegionView> lastView() {
+        return kept.view();
     }
 
     @Override
@@ -75,8 +81,15 @@ public final class HttpRegistryLink implements RegistryLink {
 
     @Override
     public CompletableFuture<RegistryAnswer<ModelVersion>> version(ModelName model, VersionId version) {
-        return get("/v1/models/" + model + "/versions/" + version + "?consistency=local",
-                body -> json.read(ModelVersion.class, body, RecordJson.Reading.TOLERANT));
+        return get("/v1/models/" + model + "/versions/" + version + "?consistency=local", body -> {
+            ModelVersion described = json.read(ModelVersion.class, body, RecordJson.Reading.TOLERANT);
+            kept.keep(described);
+            return described;
+        }).thenApply(answer -> answer.held().isPresent()
+                ? answer
+                : kept.version(model, version)
+                        .<RegistryAnswer<ModelVersion>>map(last -> new RegistryAnswer.Accepted<>(last, last.revision()))
+                        .orElse(answer));
     }
 
     private <T> CompletableFuture<RegistryAnswer<T>> get(String path, Function<byte[], T> read) {
@@ -103,9 +116,9 @@ public final class HttpRegistryLink implements RegistryLink {
 
     @Override
     public void show(Supplier<String> status) {
-        var request = new NodeClient.Request("PUT", "/v1/regions/" + settings.region() + "/agent", Map.of(),
+        var request = new NodeClient.Request("PUT", "/v1/regions/" + region + "/agent", Map.of(),
                 Optional.of(status.get().getBytes(StandardCharsets.UTF_8)));
-        var unused = node.send(request, NodeClient.Response::status).exceptionally(lost -> {
+        var _ = node.send(request, NodeClient.Response::status).exceptionally(lost -> {
             LOG.debug("nobody saw how the agent stands", lost);
             return 0;
         }).thenAccept(code -> {
@@ -118,11 +131,21 @@ public final class HttpRegistryLink implements RegistryLink {
 
     @Override
     public void onEvent(Runnable wake) {
-        events = Optional.of(EventReader.start(this::open, wake, settings.region().value()));
+        EventReader reader = EventReader.start(this::open, wake, region.value());
+        events = Optional.of(reader);
+        node.onMove(reader::reopen);
+        node.onMove(wake);
     }
 
     private EventSource open() throws IOException, InterruptedException {
-        return EventSource.open(client, settings.request("/v1/events?tags=false"), Optional.empty());
+        Peers now = node.node();
+        try {
+            return EventSource.open(client, now.request(now.addresses().getFirst().resolve("/v1/events?tags=false")),
+                    Optional.empty());
+        } catch (IOException e) {
+            node.doubt();
+            throw e;
+        }
     }
 
     @Override

@@ -18,13 +18,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * Sends requests to the region's node, each on one thread that waits for the answer. A rollback is a chain of such requests, and
+ * Sends requests to nodes, each on one thread that waits for the answer. A rollback is a chain of such requests, and
  * {@code java.net.http} hands each through five threads, every one of which has to wait for a processor on a busy machine.
  */
 final class NodeClient implements AutoCloseable {
     private static final Duration MARGIN = Duration.ofMillis(500);
 
-    private final Peers node;
     private final Duration deadline;
     /** Connections are used again only with the same factory. */
     private final Optional<SSLSocketFactory> sockets;
@@ -48,19 +47,18 @@ final class NodeClient implements AutoCloseable {
         }
     }
 
-    NodeClient(Peers node, Duration deadline) {
-        this.node = node;
+    NodeClient(Optional<SSLContext> tls, Duration deadline) {
         this.deadline = deadline;
-        this.sockets = node.tls().map(SSLContext::getSocketFactory);
+        this.sockets = tls.map(SSLContext::getSocketFactory);
     }
 
     /** @param read runs on the request's thread */
-    <T> CompletableFuture<T> send(Request request, Function<Response, T> read) {
+    <T> CompletableFuture<T> send(Peers node, Request request, Function<Response, T> read) {
         var answer = new CompletableFuture<T>();
         try {
             threads.execute(() -> {
                 try {
-                    answer.complete(read.apply(exchange(request)));
+                    answer.complete(read.apply(exchange(node, request)));
                 } catch (IOException | RuntimeException | Error e) {
                     answer.completeExceptionally(e);
                 }
@@ -71,8 +69,8 @@ final class NodeClient implements AutoCloseable {
         return answer;
     }
 
-    private Response exchange(Request request) throws IOException {
-        HttpURLConnection connection = connect(request);
+    private Response exchange(Peers node, Request request) throws IOException {
+        HttpURLConnection connection = connect(node, request);
         if (request.body().isPresent()) {
             try (OutputStream out = connection.getOutputStream()) {
                 out.write(request.body().get());
@@ -88,7 +86,7 @@ final class NodeClient implements AutoCloseable {
         }
     }
 
-    private HttpURLConnection connect(Request request) throws IOException {
+    private HttpURLConnection connect(Peers node, Request request) throws IOException {
         var connection = (HttpURLConnection) node.addresses().getFirst().resolve(request.path()).toURL()
                 .openConnection();
         if (connection instanceof HttpsURLConnection secure) {

@@ -7,11 +7,12 @@ import io.althing.registry.ModelVersion;
 import io.althing.registry.Sha256;
 import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The agent's line to its own region's registry node.
+ * The agent's line to a node of the registry.
  *
  * <p>Threads: any; no method blocks. Every future completes normally, with an {@link RegistryAnswer}, within the link's deadline; what is
  * chained to it must be short. Repetition: telling the same command under the same request id again is answered with the first
@@ -29,6 +30,11 @@ public interface RegistryLink extends AutoCloseable {
     /** Everything the region acts upon. */
     CompletableFuture<RegistryAnswer<RegionView>> view(Freshness freshness);
 
+    /** The last view that any node gave, also before the agent was restarted; at once. */
+    default Optional<RegionView> lastView() {
+        return Optional.empty();
+    }
+
     /**
      * Asks for a change. Only commands a region's agent may give: its policy file, votes, reports, rollback votes.
      *
@@ -45,7 +51,7 @@ public interface RegistryLink extends AutoCloseable {
     /** A blob that a view named, from the node's own state, verified against its digest. */
     CompletableFuture<RegistryAnswer<Blob>> blob(Sha256 digest);
 
-    /** A version's description, from the node's own state. */
+    /** A version's description, from the node's own state; without that, as it was last given. */
     CompletableFuture<RegistryAnswer<ModelVersion>> version(ModelName model, VersionId version);
 
     /**

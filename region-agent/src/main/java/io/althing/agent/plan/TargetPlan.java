@@ -35,7 +35,8 @@ public final class TargetPlan {
             Optional<FenceStore.Fence> newer = newer(now, target);
             if (newer.isPresent()) {
                 return newer.get().stable().map(last -> whenHosted(now,
-                        new RouteTarget(target.model(), target.index(), Optional.of(last), Optional.empty())))
+                        new RouteTarget(target.model(), Math.clamp(newer.get().highestIndex(), 0, target.index()),
+                                Optional.of(last), Optional.empty())))
                         .orElseGet(List::of);
             }
             if (RouterPlan.ahead(now, target)) {
@@ -61,11 +62,16 @@ public final class TargetPlan {
         });
     }
 
-    /** What a router that serves nothing remembers, if it has seen a later target than a node without a quorum has. */
+    /** What a router that serves nothing remembers, if without a quorum it has seen a later target, or the target's version does not load. */
     private static Optional<FenceStore.Fence> newer(AgentPlan.Situation now, ServingTarget target) {
         return Optional.ofNullable(now.local().placed().get(target.model()))
                 .filter(placed -> placed.actual().stable().isEmpty() && !now.local().contact().linearizable())
-                .flatMap(LocalState.Placed::fence).filter(fence -> fence.highestIndex() > target.index());
+                .flatMap(LocalState.Placed::fence).filter(fence -> fence.highestIndex() > target.index()
+                        || (fence.stable().isPresent() && target.stable().filter(v -> !fence.stable().get().equals(v))
+                                .map(v -> new LocalState.Hosted(target.model(), v))
+                                .filter(v -> now.local().failing().contains(v)
+                                        || now.local().unservable().containsKey(v))
+                                .isPresent()));
     }
 
     /** The target, without a canary the region itself took back; one that leaves in steps keeps its share of the moment. */

@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -30,9 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 public class HttpRegistryLinkTest extends RegistryLinkContract {
     private final FakeLink behind;
     private final StubNode node;
+    private final Path directory;
+    private final List<AutoCloseable> files = new ArrayList<>();
 
     HttpRegistryLinkTest(@TempDir Path directory) throws IOException {
         super(directory);
+        this.directory = directory;
         behind = new FakeLink(world.store(), World.EU);
         node = new StubNode(behind, world.codecs().json());
     }
@@ -43,16 +47,21 @@ public class HttpRegistryLinkTest extends RegistryLinkContract {
     }
 
     private RegistryLink link(URI address, String token) {
-        return new HttpRegistryLink(
-                new HttpRegistryLink.Settings(
-                        new Peers(List.of(address), Optional.of(SharedSecret.of(token)), Optional.empty()),
-                        World.EU, Duration.ofSeconds(2)),
-                world.codecs().json());
+        var own = new Peers(List.of(address), Optional.of(SharedSecret.of(token)), Optional.empty());
+        var nodes = new KnownNodes(
+                new KnownNodes.Settings(own, Optional.empty(), World.EU, world.signer(World.EU)::sign),
+                directory.resolve("nodes-" + files.size()), world.codecs().json());
+        var kept = new KeptRegistry(directory.resolve("registry-" + files.size()), world.codecs().json());
+        files.addAll(List.of(nodes, kept));
+        return new HttpRegistryLink(nodes, kept, Duration.ofSeconds(2), world.codecs().json());
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws Exception {
         node.close();
+        for (AutoCloseable file : files) {
+            file.close();
+        }
     }
 
     @Override
