@@ -1,5 +1,6 @@
 package io.althing.backup;
 
+import io.althing.client.AwsSettings;
 import io.althing.client.S3Folder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,10 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
-import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
-/** Backups in a bucket. Region and credentials are found as the AWS SDK finds them. */
+/** Backups in a bucket. Region and credentials are found as the AWS command line finds them. */
 public final class S3Storage implements Storage {
     public static final String SCHEME = S3Folder.SCHEME;
 
@@ -22,7 +22,9 @@ public final class S3Storage implements Storage {
      * @param endpoint a server other than Amazon's
      */
     public S3Storage(String address, Optional<URI> endpoint) throws IOException {
-        this(address, endpoint, S3Client.builder());
+        AwsSettings aws = AwsSettings.ofProcess();
+        Optional<URI> server = aws.endpoint(endpoint);
+        this(address, server, aws.client(server));
     }
 
     S3Storage(String address, Optional<URI> endpoint, S3ClientBuilder client) throws IOException {

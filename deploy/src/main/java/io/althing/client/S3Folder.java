@@ -3,6 +3,7 @@ package io.althing.client;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,7 +15,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -29,6 +32,8 @@ import software.amazon.awssdk.utils.Md5Utils;
 public final class S3Folder implements AutoCloseable {
     public static final String SCHEME = "s3://";
     private static final int PART = 16 << 20;
+    /** For one request with its retries; a part of an upload is one request. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MOST_PARTS = 10_000;
 
     private final String bucket;
@@ -42,6 +47,11 @@ public final class S3Folder implements AutoCloseable {
      * @param advice what to check after a failure
      */
     public S3Folder(String address, Optional<URI> endpoint, S3ClientBuilder client, String advice) throws IOException {
+        this(address, endpoint, client, advice, TIMEOUT);
+    }
+
+    S3Folder(String address, Optional<URI> endpoint, S3ClientBuilder client, String advice, Duration timeout)
+            throws IOException {
         this.advice = advice;
         String[] parts = (address.substring(SCHEME.length()) + "/").replaceAll("/+", "/").split("/", 2);
         bucket = parts[0];
@@ -54,6 +64,7 @@ public final class S3Folder implements AutoCloseable {
         }
         // Content-MD5 is the one checksum that every server knows, and not every server takes signed chunks
         client.httpClientBuilder(UrlConnectionHttpClient.builder().socketTimeout(Duration.ofMinutes(2)))
+                .overrideConfiguration(settings -> settings.apiCallTimeout(timeout))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .serviceConfiguration(settings -> settings.chunkedEncodingEnabled(false));
@@ -115,8 +126,8 @@ public final class S3Folder implements AutoCloseable {
                     end -> end.bucket(bucket).key(key).uploadId(upload).multipartUpload(all -> all.parts(parts))));
         } catch (IOException e) {
             try {
-                s3.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(upload));
-            } catch (SdkException also) {
+                ask(() -> s3.abortMultipartUpload(abort -> abort.bucket(bucket).key(key).uploadId(upload)));
+            } catch (IOException also) {
                 e.addSuppressed(also);
             }
             throw e;
@@ -129,13 +140,23 @@ public final class S3Folder implements AutoCloseable {
                 "application/octet-stream");
     }
 
-    private <T> T ask(Supplier<T> request) throws IOException {
+    /** The SDK ends a late request by an interrupt. Only on a virtual thread does that end a write to a server that has stopped reading. */
+    private <T> T ask(Callable<T> request) throws IOException {
+        var answer = new FutureTask<>(request);
+        Thread.startVirtualThread(answer);
         try {
-            return request.get();
-        } catch (SdkException | UncheckedIOException e) {
-            throw new IOException(this + ": " + String.valueOf(e.getMessage()).split(" from any of the providers", 2)[0]
-                    + "\n  check " + advice,
-                    e);
+            return answer.get();
+        } catch (InterruptedException _) {
+            answer.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(this + ": interrupted");
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
+            if (cause instanceof RuntimeException other
+                    && !(other instanceof SdkException || other instanceof UncheckedIOException)) {
+                throw other;
+            }
+            throw new IOException(this + ": " + Objects.requireNonNullElse(cause, e).getMessage() + "\n  check " + advice, cause);
         }
     }
 

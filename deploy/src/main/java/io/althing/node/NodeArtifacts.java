@@ -1,6 +1,7 @@
 package io.althing.node;
 
 import io.althing.artifacts.ArtifactStore;
+import io.althing.client.AwsSettings;
 import io.althing.client.S3Folder;
 import io.althing.files.DurableFiles;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.regions.Region;
-import software.amazon.awssdk.services.s3.S3Client;
 
 /** Opens a node's artifacts as its configuration says. */
 final class NodeArtifacts {
@@ -44,7 +44,7 @@ final class NodeArtifacts {
 
     private static S3Folder connect(NodeConfig.S3 s3) throws ConfigException {
         try {
-            return new S3Folder(s3.url(), s3.endpoint(), S3Client.builder().region(Region.of(s3.region())),
+            return new S3Folder(s3.url(), s3.endpoint(), AwsSettings.ofProcess().client(s3.endpoint()).region(Region.of(s3.region())),
                     "artifacts.s3 in node.json, and the node's AWS credentials");
         } catch (IOException e) {
             throw new ConfigException("field 'artifacts.s3': " + e.getMessage(), e);
