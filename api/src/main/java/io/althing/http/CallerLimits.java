@@ -16,9 +16,8 @@ import java.util.function.IntPredicate;
  * they keep regions safe. Any thread.
  */
 final class CallerLimits {
-    /** For the bodies of all requests: a quarter of what this process may use. */
+    /** For the bodies of all requests of one kind: a quarter of what this process may use. */
     private static final long ROOM = Runtime.getRuntime().maxMemory() / 4;
-    private static final String ALL = "BYTES";
     private static final String PLACE = "althing.place";
     private static final String WHO = "althing.who";
     /** A smaller answer fits into what the system keeps for its connection. */
@@ -32,11 +31,22 @@ final class CallerLimits {
     enum Kind {
         /** Requests that wait for their answers. */
         REQUESTS(256, "requests"),
+        /** Requests that take a version away from users. A caller's other work never keeps them out. */
+        EMERGENCIES(256, "rollbacks and stops"),
         /** Event streams, which stay open. */
         STREAMS(32, "event streams");
 
         private final int most;
         private final String words;
+
+        /** The kind of an operation of the API's document. */
+        static Kind of(String operation) {
+            return switch (operation) {
+                case "rollbackModel", "stopServing", "abortRollout", "pauseRollout", "callRollbackVote",
+                        "freezeRollouts" -> EMERGENCIES;
+                default -> REQUESTS;
+            };
+        }
 
         Kind(int most, String words) {
             this.most = most;
@@ -73,20 +83,21 @@ final class CallerLimits {
     }
 
     /** Takes memory for parts of a body until the request is answered; says no where all bodies, or this caller's, have too much already. */
-    IntPredicate room(RoutingContext context, Actor actor) {
+    IntPredicate room(RoutingContext context, Actor actor, Kind kind) {
         if (isFree(actor)) {
             return bytes -> true;
         }
-        String own = "BYTES " + who(context, actor);
+        String all = "BYTES " + kind;
+        String own = all + " " + who(context, actor);
         var held = new AtomicLong();
         context.addEndHandler(done -> {
             giveBack(own, held.get());
-            giveBack(ALL, held.get());
+            giveBack(all, held.get());
         });
         return bytes -> {
             held.addAndGet(bytes);
             boolean ownRoom = take(own, bytes, ROOM / 4);
-            return take(ALL, bytes, ROOM) && ownRoom;
+            return take(all, bytes, ROOM) && ownRoom;
         };
     }
 

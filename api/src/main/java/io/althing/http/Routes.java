@@ -56,11 +56,12 @@ public final class Routes {
         Contract.Place place = contract.place(id);
         bound.add(id);
         if (place.takesBody()) {
+            CallerLimits.Kind kind = CallerLimits.Kind.of(id);
             stream(place.method(), place.path(), context -> actor(context).ifPresent(actor -> {
                 if (actor.kind() == Actor.Kind.ANONYMOUS) {
                     send(context, Problems.anonymous());
-                } else if (admits(context, actor)) {
-                    collect(context, api.settings().maxBodyBytes(), actor, operation);
+                } else if (admitted(context, actor, kind)) {
+                    collect(context, api.settings().maxBodyBytes(), actor, kind, operation);
                 }
             }));
         } else {
@@ -79,7 +80,7 @@ public final class Routes {
     public void plain(HttpMethod method, String path, int maxBodyBytes, OperationHandler operation) {
         stream(method, path,
                 context -> actor(context).filter(actor -> admits(context, actor))
-                        .ifPresent(actor -> collect(context, maxBodyBytes, actor, operation)));
+                        .ifPresent(actor -> collect(context, maxBodyBytes, actor, CallerLimits.Kind.REQUESTS, operation)));
     }
 
     /** Ends a request of a {@link #stream} with an operation, whose deadline begins now. */
@@ -92,9 +93,10 @@ public final class Routes {
         return new Call(context, serving, actor, new byte[0]);
     }
 
-    private void collect(RoutingContext context, int maxBodyBytes, Actor actor, OperationHandler operation) {
+    private void collect(RoutingContext context, int maxBodyBytes, Actor actor, CallerLimits.Kind kind,
+            OperationHandler operation) {
         run(context, operation, actor, Bodies.collect(context.vertx(), context.request(), maxBodyBytes,
-                serving.limits().room(context, actor)));
+                serving.limits().room(context, actor, kind)));
     }
 
     /** Binds a handler that reads or writes streams by itself, in the document or not. */

@@ -177,7 +177,7 @@ class PatienceTest {
     }
 
     @Test
-    void uploads_and_strangers_bodies_count_as_requests(@TempDir Path data) throws Exception {
+    void uploads_and_strangers_bodies_count_as_requests_but_keep_no_rollback_out(@TempDir Path data) throws Exception {
         String checkpoint = "POST /audit/add-checkpoint HTTP/1.1\r\nHost: x\r\nContent-Length: 60000\r\n\r\nx";
         try (TestRegion region = region(data, Duration.ofSeconds(15))) {
             for (String request : List.of(upload(Town.OPERATOR, "x"), checkpoint)) {
@@ -189,6 +189,8 @@ class PatienceTest {
                     try (Socket last = send(region, request)) {
                         assertThat(answer(last)).startsWith("HTTP/1.1 429");
                     }
+                    assertThat(region.as(Town.OPERATOR).post("/v1/models/absent/rollback", "{\"reason\": \"harm\"}").status())
+                            .as("the same caller's rollback reaches the registry").isEqualTo(404);
                 } finally {
                     for (Socket socket : open) {
                         socket.close();
