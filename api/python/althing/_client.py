@@ -90,7 +90,8 @@ class Client:
         """Uploads a model's file and registers it. With `wait`, returns once the version can be rolled out.
 
         `examples` is {"inputs": rows, "outputs": the training library's answers}, each an array for the first tensor
-        or a dict of arrays by tensor name. Every region compares them before the version gets users.
+        or a dict of arrays by tensor name. Every region compares them before the version gets users. A quantized model
+        also needs "tolerance" (default 0.001), and "batch" if the answers were computed in several batches.
         `lineage` may have dataset (a SHA-256), trainer, parent (a version), run, code, a dict of parameters,
         base (a version), and lists of datasets (SHA-256s), and of features and components ("NAME:VERSION").
         `schema` is {"inputs": [{"name", "datatype", "shape"}], "outputs": [...]}; by default what the file declares.

@@ -20,8 +20,8 @@ _LARGEST = {"FP16": 65504.0, "FP32": 3.4028235e38}
 
 def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File:
     """`own` is what an ONNX file declares, and None for other formats. If `schema` is that, the examples correct it."""
-    if not isinstance(examples, Mapping) or set(examples) != {"inputs", "outputs"}:
-        raise InvalidInput('give examples as {"inputs": rows, "outputs": answers}')
+    if not isinstance(examples, Mapping) or set(examples) - {"tolerance", "batch"} != {"inputs", "outputs"}:
+        raise InvalidInput('give examples as {"inputs": rows, "outputs": answers}, and "tolerance" or "batch" if needed')
     if own is not None and any(not each["shape"] for each in own.get("inputs", [])):
         raise InvalidInput("a model with a scalar input cannot have examples; leave them out, or export that input with one value for each row")
     sides = {side: _by_name(side, examples[side], schema) for side in ("inputs", "outputs")}
@@ -37,7 +37,7 @@ def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File
             sides["inputs"][name] = _values.booleans(sides["inputs"][name])
         elif datatype != "BYTES":
             sides["inputs"][name] = _values.numbers(sides["inputs"][name], "INT" in datatype)
-    data = _values.encode(sides)
+    data = _values.encode(sides | _settings(examples))
     if len(data) > _LARGEST_EXAMPLES:
         raise InvalidInput("the examples take more than the 16 MiB that agents read; give fewer rows")
     if counts and counts[0][1] > _MANY_EXAMPLES:
@@ -47,7 +47,8 @@ def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File
             stacklevel=3,
         )
     if own is not None:
-        sides = json.loads(data)
+        written = json.loads(data)
+        sides = {side: written[side] for side in sides}
         _require_fit(sides, schema)
         _require_answers(sides)
         for output in schema["outputs"]:
@@ -55,6 +56,15 @@ def as_file(examples: Mapping[str, Any], schema: Json, own: Json | None) -> File
             if len(seen) == 1:
                 _settle_width(output, seen.pop(), schema, own)
     return File(_EXAMPLES, "json", data)
+
+
+def _settings(examples: Mapping[str, Any]) -> dict[str, Any]:
+    tolerance, batch = examples.get("tolerance", 0), examples.get("batch", 1)
+    if not isinstance(tolerance, int | float) or isinstance(tolerance, bool) or not 0 <= tolerance < math.inf:
+        raise InvalidInput(f"the examples' tolerance must be a number from 0 on, not {tolerance!r}")
+    if type(batch) is not int or not 0 < batch < 2**31:
+        raise InvalidInput(f"the examples' batch must be a whole number from 1 on, not {batch!r}")
+    return {name: examples[name] for name in ("tolerance", "batch") if name in examples}
 
 
 def _require_fit(sides: Json, schema: Json) -> None:

@@ -321,6 +321,15 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(althing.InvalidInput, "the examples have the inputs .*'target'"):
             _examples._by_name("inputs", Table(), {"inputs": schema["outputs"]})
 
+    def test_examples_keep_their_tolerance_and_batch(self):
+        tensors = [{"name": "x", "datatype": "FP32", "shape": [-1]}]
+        schema, rows = {"inputs": tensors, "outputs": tensors}, {"inputs": [0], "outputs": [0]}
+        with _examples.as_file(rows | {"tolerance": 0.1, "batch": 4}, schema, schema).open() as file:
+            written = json.load(file)
+        self.assertEqual((0.1, 4), (written["tolerance"], written["batch"]))
+        for wrong in ({"tolerance": -1}, {"tolerance": "0.1"}, {"batch": 0}, {"tolerence": 0.1}):
+            self.assertRaises(althing.InvalidInput, _examples.as_file, rows | wrong, schema, schema)
+
     def test_a_whole_test_set_as_examples_gets_a_warning(self):
         tensors = [{"name": "x", "datatype": "FP32", "shape": [-1]}]
         with self.assertWarnsRegex(UserWarning, "all 6000 examples"):

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.althing.serving.oip.TensorSpec;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,28 +41,31 @@ final class ExampleRows {
         this.ends = ends;
     }
 
-    /** The tensors under each field of a file, by name; none where a field holds anything but arrays. */
-    static Map<String, Map<String, ExampleRows>> of(Path file) throws IOException {
+    /** @param tensors under each field of a file, by name; none where a field holds anything but arrays */
+    record Content(Map<String, Map<String, ExampleRows>> tensors, ExampleSettings settings) {}
+
+    static Content of(Path file) throws IOException {
         Map<String, Map<String, ExampleRows>> fields = new HashMap<>();
+        ObjectNode settings = JSON.createObjectNode();
         try (InputStream in = Files.newInputStream(file); JsonParser parser = JSON.createParser(in)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) {
-                return fields;
+                return new Content(fields, ExampleSettings.of(settings::path));
             }
             for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
-                fields.put(field,
-                        parser.nextToken() == JsonToken.START_ARRAY ? Map.of(UNNAMED, read(parser)) : named(parser));
+                if (parser.nextToken().isScalarValue()) {
+                    settings.set(field, JSON.readTree(parser));
+                } else {
+                    fields.put(field, parser.isExpectedStartArrayToken() ? Map.of(UNNAMED, read(parser)) : named(parser));
+                }
             }
             if (parser.nextToken() != null) {
                 throw new JsonParseException(parser, "something follows the object");
             }
         }
-        return fields;
+        return new Content(fields, ExampleSettings.of(settings::path));
     }
 
     private static Map<String, ExampleRows> named(JsonParser parser) throws IOException {
-        if (!parser.isExpectedStartObjectToken()) {
-            return Map.of();
-        }
         Map<String, ExampleRows> tensors = new HashMap<>();
         boolean arrays = true;
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {

@@ -14,6 +14,9 @@ import io.althing.serving.oip.Rows;
 import io.althing.serving.oip.Tensor;
 import io.althing.serving.oip.TensorSpec;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +32,7 @@ import java.util.stream.Stream;
 
 /**
  * Inputs of a model with the answers of the library that trained it. JSON: {@code {"inputs": …, "outputs": …}}, each an array with a row an
- * example, for the first tensor, or an object with such an array by the name of a tensor. A model whose file answers otherwise computes
+ * example, for the first tensor, or an object with such an array by the name of a tensor; {@link ExampleSettings} may follow. A model whose file answers otherwise computes
  * something else than what was trained.
  */
 public final class Examples {
@@ -40,6 +43,8 @@ public final class Examples {
     private static final int ONE_IN = 100;
     private static final double ROUNDING = 1e-6;
     private static final int AT_ONCE = 100;
+    /** So many are taken for one batch unless the file says otherwise. */
+    private static final int ONE_BATCH = 1_000;
     /** More rows than the one or two that models are exported with. */
     private static final int FEW = 3;
     private static final Duration BRIEF = Duration.ofMillis(500);
@@ -51,13 +56,15 @@ public final class Examples {
     private final int rows;
     private final int mostAtOnce;
     private final ModelSchema schema;
+    private final ExampleSettings settings;
 
-    private Examples(Map<String, ExampleRows> inputs, Map<String, ExampleRows> outputs, int rows, ModelSchema schema)
-            throws IOException {
+    private Examples(Map<String, ExampleRows> inputs, Map<String, ExampleRows> outputs, int rows, ModelSchema schema,
+            ExampleSettings settings) throws IOException {
+        this.settings = settings;
         this.inputs = inputs;
         this.outputs = outputs;
         this.rows = rows;
-        this.mostAtOnce = even(inputs) && even(outputs) ? Math.min(rows, AT_ONCE) : 1;
+        this.mostAtOnce = even(inputs) && even(outputs) ? rows : 1;
         this.schema = schema;
     }
 
@@ -79,40 +86,72 @@ public final class Examples {
     public static Optional<String> difference(LoadedModel model, Path file, LongSupplier nanoClock)
             throws IOException, InferenceException {
         Examples examples = read(file, model.schema());
+        return examples.closest(model, nanoClock).map(Mismatch::words);
+    }
+
+    /** @param distance the greatest of any number from its example, as {@link ExampleSettings#distance} measures it */
+    private record Mismatch(String words, double distance) {}
+
+    /** Tries the batches in which examples are usually recorded, too: a ranker needs its whole list, and a quantized model's answer depends on the other rows. */
+    private Optional<Mismatch> closest(LoadedModel model, LongSupplier nanoClock)
+            throws IOException, InferenceException {
+        if (settings.batch().isPresent()) {
+            return compare(model, settings.batch().getAsInt(), settings.batch().getAsInt(), nanoClock);
+        }
+        boolean shared = model instanceof UpstreamRelay;
+        Mismatch closest;
         try {
-            Optional<String> difference = examples.compare(model, model instanceof UpstreamRelay ? AT_ONCE : FEW,
-                    nanoClock);
-            return difference.isEmpty() || examples.rightTogether(model, nanoClock) ? Optional.empty() : difference;
+            Optional<Mismatch> usual = compare(model, shared ? 1 : FEW, shared ? AT_ONCE : FEW, nanoClock);
+            if (usual.isEmpty()) {
+                return usual;
+            }
+            closest = usual.get();
         } catch (InferenceException e) {
-            if (examples.rightTogether(model, nanoClock)) {
+            if (!shared && mostAtOnce > FEW && rightTogether(model, nanoClock)) {
                 return Optional.empty();
             }
             throw e;
         }
+        for (int batch : mostAtOnce == 1 ? List.<Integer>of() : List.of(together(), 1)) {
+            try {
+                Optional<Mismatch> other = compare(model, batch, batch, nanoClock);
+                if (other.isEmpty()) {
+                    return other;
+                }
+                closest = other.get().distance() < closest.distance() ? other.get() : closest;
+            } catch (InferenceException _) {
+                // the model takes no such batch
+            }
+        }
+        return Optional.of(closest);
     }
 
-    /** Whether a model of the agent's own is right when it gets many examples at once: a ranker needs its whole list, and some take no single row. */
+    private int together() {
+        return rows <= ONE_BATCH ? rows : AT_ONCE;
+    }
+
+    /** Some models take no few rows. */
     private boolean rightTogether(LoadedModel model, LongSupplier nanoClock) throws IOException {
         try {
-            return !(model instanceof UpstreamRelay) && mostAtOnce > FEW
-                    && compare(model, AT_ONCE, nanoClock).isEmpty();
-        } catch (InferenceException e) {
+            return compare(model, together(), together(), nanoClock).isEmpty();
+        } catch (InferenceException _) {
             return false;
         }
     }
 
     /**
-     * Asks up to so many examples in a request; one at a time if the model does not answer many together. Another server has other callers, and works
-     * on after its time is over. It gets one example, then twice as many each time, as long as that is brief or takes little longer than the first.
+     * Asks the examples in batches that begin at one size and may double up to a limit, as long as that is brief or takes little longer than the first:
+     * another server has other callers, and works on after its time is over. Asks one at a time if the model does not answer many together.
      */
-    private Optional<String> compare(LoadedModel model, int limit, LongSupplier nanoClock)
+    private Optional<Mismatch> compare(LoadedModel model, int firstBatch, int limit, LongSupplier nanoClock)
             throws IOException, InferenceException {
         int different = 0;
         int incomplete = 0;
         int tied = 0;
+        double distance = 0;
         Optional<String> first = Optional.empty();
         int most = Math.min(limit, mostAtOnce);
-        int atOnce = model instanceof UpstreamRelay ? 1 : most;
+        int atOnce = Math.min(firstBatch, most);
         long quick = BRIEF.toNanos();
         var busy = new BusyServer(model);
         int from = 0;
@@ -139,6 +178,7 @@ public final class Examples {
             atOnce = took < quick ? Math.min(most, 2 * atOnce) : atOnce;
             for (int row = from; row < to; row++) {
                 Optional<String> difference = difference(answer, row, row - from, to - from);
+                distance = difference.isPresent() ? Math.max(distance, distance(answer, row, row - from, to - from)) : distance;
                 different += difference.isPresent() ? 1 : 0;
                 incomplete += difference.isPresent() && lacksValue(row) ? 1 : 0;
                 tied += difference.isPresent() && isTie(row) ? 1 : 0;
@@ -147,20 +187,23 @@ public final class Examples {
             from = to;
         }
         return different * ONE_IN > rows
-                ? Optional.of(different + " of " + rows
+                ? Optional.of(new Mismatch(different + " of " + rows
                         + " examples are answered otherwise than by the library that trained it: " + first.orElse("")
-                        + ". " + remedy(different, incomplete, tied))
+                        + ". " + remedy(different, incomplete, tied, distance), distance))
                 : Optional.empty();
     }
 
-    private String remedy(int different, int incomplete, int tied) {
+    private String remedy(int different, int incomplete, int tied, double distance) {
         if ((different - tied) * ONE_IN <= rows) {
             return "In " + tied + " of them two classes are equally probable, and the export's rounding decides: give a"
                     + " forest of two classes an odd number of trees, or, if either class will do, write only the"
                     + " probabilities into the examples";
         }
         return (different - incomplete) * ONE_IN > rows
-                ? "Export the model again, and compare the exported file with the library"
+                ? "Export the model again, and compare the exported file with the library" + (Double.isFinite(distance)
+                        ? ". Numbers differ by up to " + new BigDecimal(distance, new MathContext(2, RoundingMode.UP)).toPlainString()
+                                + "; for a quantized model, give the examples that \"tolerance\", or the \"batch\" in which they were recorded"
+                        : "")
                 : incomplete
                         + " of them lack a value. Exports of scikit-learn's trees and forests read missing values otherwise"
                         + " than the library: train such a model behind a SimpleImputer, and export the pipeline";
@@ -275,7 +318,8 @@ public final class Examples {
             throw new IllegalArgumentException("the examples are larger than " + LARGEST + " bytes; write fewer rows");
         }
         try {
-            Map<String, Map<String, ExampleRows>> json = ExampleRows.of(file);
+            ExampleRows.Content content = ExampleRows.of(file);
+            Map<String, Map<String, ExampleRows>> json = content.tensors();
             Map<String, ExampleRows> inputs = byName(json, "inputs", schema.inputs());
             int rows = inputs.values().iterator().next().size();
             Map<String, ExampleRows> outputs = byName(json, "outputs", schema.outputs());
@@ -287,7 +331,7 @@ public final class Examples {
                     }
                 });
             }
-            return new Examples(inputs, outputs, rows, schema);
+            return new Examples(inputs, outputs, rows, schema, content.settings());
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("the examples are no JSON: " + e.getOriginalMessage(), e);
         }
@@ -349,6 +393,27 @@ public final class Examples {
         return Optional.empty();
     }
 
+    /** How far one example's numbers are from what they should be; infinite if anything else differs. */
+    private double distance(Map<String, Tensor> answer, int row, int place, int asked) throws IOException {
+        double distance = 0;
+        for (Map.Entry<String, ExampleRows> output : outputs.entrySet()) {
+            Tensor tensor = answer.get(output.getKey());
+            List<JsonNode> expected = output.getValue().values(row);
+            if (tensor == null || tensor.size() / asked != expected.size()) {
+                return Double.POSITIVE_INFINITY;
+            }
+            for (int i = 0; i < expected.size(); i++) {
+                Object value = value(tensor, place * expected.size() + i);
+                if (!same(value, expected.get(i))) {
+                    distance = Math.max(distance, value instanceof Double number && expected.get(i).isNumber()
+                            ? ExampleSettings.distance(number, expected.get(i).doubleValue())
+                            : Double.POSITIVE_INFINITY);
+                }
+            }
+        }
+        return distance;
+    }
+
     private static Object value(Tensor tensor, int at) {
         return switch (tensor) {
             case Tensor.Floats floats -> (double) floats.values()[at];
@@ -358,9 +423,9 @@ public final class Examples {
         };
     }
 
-    private static boolean same(Object value, JsonNode expected) {
+    private boolean same(Object value, JsonNode expected) {
         if (value instanceof Double number && expected.isNumber()) {
-            return Prediction.near(number, expected.doubleValue());
+            return settings.near(number, expected.doubleValue());
         }
         if (value instanceof String text && expected.isTextual()) {
             return text.equals(expected.asText());

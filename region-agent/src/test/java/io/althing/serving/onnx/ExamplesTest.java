@@ -69,6 +69,15 @@ class ExamplesTest {
     }
 
     @Test
+    void the_examples_say_how_far_a_number_may_differ() throws Exception {
+        String coarse = "{\"inputs\": [[-1, 0.2, -1, -0.5]], \"outputs\": {\"output_probability\": [[0.98, 0.02]]}";
+
+        assertThat(refusal(coarse + "}")).contains("differ by up to 0.015", "\"tolerance\"");
+        register(coarse + ", \"tolerance\": 0.02, \"batch\": 8}");
+        assertThat(refusal(coarse + ", \"tolerance\": \"1 %\"}")).contains("'tolerance' must be a number");
+    }
+
+    @Test
     void a_version_that_answers_as_the_library_that_trained_it_is_taken() throws Exception {
         register("{" + ROWS + ", \"outputs\": [0, 1]}");
         register("{\"inputs\": {\"X\": [[-1, 0.2, -1, -0.5]]}, \"outputs\": {\"output_label\": [0],"
@@ -187,7 +196,7 @@ class ExamplesTest {
     @Test
     void a_model_that_needs_many_rows_gets_its_examples_together() throws Exception {
         var echo = new Echo(0, 25);
-        assertThat(rowsAsked(new Own(echo, 10), echo)).containsExactly(100, 100, 100);
+        assertThat(rowsAsked(new Own(echo, 10), echo)).containsExactly(300);
     }
 
     @Test
