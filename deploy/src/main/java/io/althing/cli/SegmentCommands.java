@@ -60,7 +60,7 @@ final class SegmentCommands {
             out.println("  1. let the proxy send x-althing-attributes: " + when.split(",", 2)[0]);
             out.println("  2. althing rollout start " + own + " " + version
                     + "   (without a canary; add --regions for only some)");
-            out.println("  3. althing version register " + own + " VERSION FILE --wait");
+            out.println("  3. althing version register " + own + " VERSION FILE");
             out.println("  4. althing rollout start " + own + " VERSION   (a canary among the segment's users)");
         });
     }

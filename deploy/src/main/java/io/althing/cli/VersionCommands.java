@@ -27,6 +27,7 @@ import io.althing.registry.Blob;
 import io.althing.registry.Dependency;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
+import io.althing.serving.runtime.ExampleSettings;
 import io.althing.serving.runtime.Examples;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -177,12 +178,12 @@ final class VersionCommands {
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Parameters(paramLabel = "FILE", description = "the model, in ONNX form; with another --format or --untried also a directory") Path file,
             @Mixin About about,
-            @Option(names = "--wait", description = "end only when a majority of the regions has the files, so that the version can be rolled out") boolean waits,
-            @Option(names = "--timeout", paramLabel = "SECONDS", description = "with --wait: give up after so long (default: "
+            @Option(names = "--wait", negatable = true, fallbackValue = "true", defaultValue = "true", description = "end only when a majority of the regions has the files, so that the version can be rolled out (default); with --no-wait they may be on one disk") boolean waits,
+            @Option(names = "--timeout", paramLabel = "SECONDS", description = "give up waiting after so long (default: "
                     + WAIT_SECONDS + ")") Optional<Integer> timeout)
             throws InterruptedException {
         if (timeout.filter(seconds -> !waits || seconds < 0).isPresent()) {
-            throw UserError.usage("--timeout needs --wait, and 0 or more seconds");
+            throw UserError.usage("--timeout needs 0 or more seconds, and does not go with --no-wait");
         }
         Stream.of("--metric", "--parameter").forEach(about::needNames);
         SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
@@ -368,6 +369,11 @@ final class VersionCommands {
         JsonNode examples = jsonWithNaN(file);
         if (examples.path("inputs").isEmpty() || examples.path("outputs").isEmpty()) {
             throw UserError.usage(file + " holds no examples; write {\"inputs\": rows, \"outputs\": answers}");
+        }
+        try {
+            ExampleSettings.of(examples::path);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(ExitCode.USAGE, file + ": " + e.getMessage(), e);
         }
     }
 

@@ -39,7 +39,7 @@ class RegisterTest {
     private int register(FakeRegion region, Path model, String... options) throws Exception {
         FakeRegion.endpoints(region).write(directory.resolve("endpoints.json"));
         new Tokens(Map.of("operator", "secret")).write(directory.resolve("tokens.json"));
-        List<String> words = new ArrayList<>(List.of("version", "register", "m", "v1", model.toString(),
+        List<String> words = new ArrayList<>(List.of("version", "register", "--no-wait", "m", "v1", model.toString(),
                 "--target", directory.resolve("endpoints.json").toString()));
         words.addAll(List.of(options));
         String[] args = words.toArray(String[]::new);

@@ -98,7 +98,7 @@ class ScriptedRegistrationTest {
         assertThat(err.toString()).contains("\"rule\":\"registered-not-ready\"");
 
         region.answer(VERSION, 401, "{\"title\": \"The token has expired\"}");
-        assertThat(register("--wait")).isEqualTo(1);
+        assertThat(register()).isEqualTo(1);
         assertThat(err.toString()).containsSubsequence("is registered, but whether it is ready", "has expired");
     }
 
@@ -115,7 +115,7 @@ class ScriptedRegistrationTest {
 
     @Test
     void a_timeout_without_a_wait_is_refused_before_anything_is_sent() throws IOException {
-        assertThat(register("--timeout=5")).isEqualTo(2);
+        assertThat(register("--no-wait", "--timeout=5")).isEqualTo(2);
         assertThat(register("--wait", "--timeout=-1")).isEqualTo(2);
         assertThat(region.asked).isEmpty();
     }

@@ -48,7 +48,7 @@ class TightLimitTest {
         afterOneRefusal("PUT " + artifact, 201, "{}");
         afterOneRefusal("POST /v1/models/m/versions", 201, "{\"model\": \"m\", \"version\": \"v1\"}");
 
-        assertThat(run("version", "register", "m", "v1", model.toString(), "--untried", "--io-schema",
+        assertThat(run("version", "register", "--no-wait", "m", "v1", model.toString(), "--untried", "--io-schema",
                 schema.toString())).as(said.toString()).isZero();
         assertThat(us.asked.stream().filter(asked -> asked.line().startsWith("POST")).map(FakeRegion.Asked::key)
                 .distinct()).hasSize(1);
