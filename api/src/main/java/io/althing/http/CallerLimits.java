@@ -43,7 +43,8 @@ final class CallerLimits {
         static Kind of(String operation) {
             return switch (operation) {
                 case "rollbackModel", "stopServing", "abortRollout", "pauseRollout", "callRollbackVote",
-                        "freezeRollouts" -> EMERGENCIES;
+                        "freezeRollouts" ->
+                    EMERGENCIES;
                 default -> REQUESTS;
             };
         }

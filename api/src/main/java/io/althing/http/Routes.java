@@ -80,7 +80,8 @@ public final class Routes {
     public void plain(HttpMethod method, String path, int maxBodyBytes, OperationHandler operation) {
         stream(method, path,
                 context -> actor(context).filter(actor -> admits(context, actor))
-                        .ifPresent(actor -> collect(context, maxBodyBytes, actor, CallerLimits.Kind.REQUESTS, operation)));
+                        .ifPresent(
+                                actor -> collect(context, maxBodyBytes, actor, CallerLimits.Kind.REQUESTS, operation)));
     }
 
     /** Ends a request of a {@link #stream} with an operation, whose deadline begins now. */

@@ -1,6 +1,7 @@
 package io.althing.mlflow;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -35,6 +36,9 @@ final class Fields {
         }
         try {
             return of("the body", JSON.readTree(body));
+        } catch (StreamConstraintsException e) {
+            throw Refusals.invalid("The body is beyond a limit of JSON: "
+                    + e.getOriginalMessage().replaceFirst(", from `[^`]*`", "") + ".");
         } catch (IOException e) {
             throw Refusals.invalid("The body is not JSON.");
         }

@@ -189,7 +189,8 @@ class PatienceTest {
                     try (Socket last = send(region, request)) {
                         assertThat(answer(last)).startsWith("HTTP/1.1 429");
                     }
-                    assertThat(region.as(Town.OPERATOR).post("/v1/models/absent/rollback", "{\"reason\": \"harm\"}").status())
+                    assertThat(region.as(Town.OPERATOR).post("/v1/models/absent/rollback", "{\"reason\": \"harm\"}")
+                            .status())
                             .as("the same caller's rollback reaches the registry").isEqualTo(404);
                 } finally {
                     for (Socket socket : open) {

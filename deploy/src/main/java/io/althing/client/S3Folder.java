@@ -156,7 +156,8 @@ public final class S3Folder implements AutoCloseable {
                     && !(other instanceof SdkException || other instanceof UncheckedIOException)) {
                 throw other;
             }
-            throw new IOException(this + ": " + Objects.requireNonNullElse(cause, e).getMessage() + "\n  check " + advice, cause);
+            throw new IOException(
+                    this + ": " + Objects.requireNonNullElse(cause, e).getMessage() + "\n  check " + advice, cause);
         }
     }
 

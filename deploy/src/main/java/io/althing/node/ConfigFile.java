@@ -83,7 +83,7 @@ public final class ConfigFile {
             throw new ConfigException(file + ": " + e.getMessage(), e);
         } catch (RecordJson.Problem e) {
             throw new ConfigException(file + ": " + (e.path().isEmpty() ? "" : "field '" + e.path() + "': ")
-                    + e.problem(), e);
+                    + e.problem() + YamlText.cutValue(text, e.path().replaceAll(".*\\.|\\[.*", "")), e);
         } catch (MalformedException e) {
             throw new ConfigException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {

@@ -44,7 +44,8 @@ final class NodeArtifacts {
 
     private static S3Folder connect(NodeConfig.S3 s3) throws ConfigException {
         try {
-            return new S3Folder(s3.url(), s3.endpoint(), AwsSettings.ofProcess().client(s3.endpoint()).region(Region.of(s3.region())),
+            return new S3Folder(s3.url(), s3.endpoint(),
+                    AwsSettings.ofProcess().client(s3.endpoint()).region(Region.of(s3.region())),
                     "artifacts.s3 in node.json, and the node's AWS credentials");
         } catch (IOException e) {
             throw new ConfigException("field 'artifacts.s3': " + e.getMessage(), e);

@@ -131,7 +131,8 @@ class ReadsInTroubleTest {
         us.answer(upload, 201, "{}").answer(read, 503, "{}").answer(register, 503, "{}");
         eu.answer(upload, 201, "{}").answer(read, 200, "{}").answer(register, 201, "{}");
 
-        assertThat(run("version", "register", "--no-wait", "digits", "v2", model.toString(), "--untried", "--io-schema=" + schema))
+        assertThat(run("version", "register", "--no-wait", "digits", "v2", model.toString(), "--untried",
+                "--io-schema=" + schema))
                 .isZero();
         assertThat(run("artifact", "put", model.toString())).isZero();
         assertThat(eu.asked).filteredOn(asked -> asked.line().equals(upload)).hasSize(2);
@@ -152,7 +153,8 @@ class ReadsInTroubleTest {
         us.answer(upload, 201, "{}").answer(register, 503, "{}");
         eu.answer(upload, taken, "{}").answer(register, 201, "{}");
 
-        assertThat(run("version", "register", "--no-wait", "digits", "v2", model.toString(), "--untried", "--io-schema=" + schema))
+        assertThat(run("version", "register", "--no-wait", "digits", "v2", model.toString(), "--untried",
+                "--io-schema=" + schema))
                 .isZero();
         assertThat(eu.asked).filteredOn(asked -> asked.line().equals(upload)).extracting(FakeRegion.Asked::body)
                 .containsExactly("weights");

@@ -54,11 +54,12 @@ class S3FolderTest {
 
     private static void exchangeIdentity(HttpExchange exchange) throws IOException {
         if (new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8).contains("Token=good")) {
-            answer(exchange, 200, """
-                    <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
-                    <AccessKeyId>OFTHEROLE</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>
-                    <Expiration>2999-01-01T00:00:00Z</Expiration>
-                    </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>""");
+            answer(exchange, 200,
+                    """
+                            <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+                            <AccessKeyId>OFTHEROLE</AccessKeyId><SecretAccessKey>s</SecretAccessKey><SessionToken>t</SessionToken>
+                            <Expiration>2999-01-01T00:00:00Z</Expiration>
+                            </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>""");
         } else {
             answer(exchange, 403,
                     "<ErrorResponse><Error><Code>AccessDenied</Code><Message>not this pod</Message></Error></ErrorResponse>");

@@ -95,7 +95,8 @@ public final class PolicySchema {
             case "const" -> document.faultAt(at, "must be " + Paths.show(rule));
             case "pattern" -> document.faultAt(at,
                     "must be " + sibling(error, "description").asText("of the form " + Paths.show(rule)));
-            case "type" -> document.faultAt(at, "must be " + kind(rule.asText()) + description(error));
+            case "type" -> document.faultAt(at, "must be " + kind(rule.asText()) + description(error)
+                    + quotes(error.getInstanceNode(), rule.asText()));
             case "minimum", "maximum" -> document.faultAt(at, range(error));
             case "exclusiveMinimum" -> document.faultAt(at, "must be above " + rule.asText());
             case "exclusiveMaximum" -> document.faultAt(at, "must be below " + rule.asText());
@@ -167,6 +168,15 @@ public final class PolicySchema {
         var words = new ArrayList<String>();
         list.forEach(v -> words.add(Paths.show(v)));
         return String.join(", ", words);
+    }
+
+    /** A fault shows a value without its quotes, so one of another type may look right. */
+    private static String quotes(JsonNode found, String type) {
+        if (found.isTextual() && List.of("integer", "number", "boolean").contains(type)
+                && found.asText().matches("(?i)[+-]?[0-9.]+|true|false")) {
+            return ", and this is text; remove the quotes";
+        }
+        return type.equals("string") && (found.isNumber() || found.isBoolean()) ? "; put text in quotes" : "";
     }
 
     private static String kind(String type) {

@@ -32,13 +32,19 @@ final class YamlDocument {
     private static final JsonNodeFactory JSON = new JsonNodeFactory(true);
 
     private final String file;
+    private final String source;
     private final Map<String, Integer> lines = new HashMap<>();
     private final List<PolicyFault> faults = new ArrayList<>();
     private JsonNode tree = JSON.objectNode();
     private int nodes;
 
     private YamlDocument(String file) {
+        this(file, "");
+    }
+
+    private YamlDocument(String file, String source) {
         this.file = file;
+        this.source = source;
     }
 
     /** Reads the one document in the bytes; what cannot be read is among {@link #faults()}. */
@@ -77,7 +83,7 @@ final class YamlDocument {
                 if (root instanceof ScalarNode nothing && nothing.getValue().isEmpty()) {
                     continue;
                 }
-                var document = new YamlDocument(file);
+                var document = new YamlDocument(file, text);
                 documents.add(document);
                 document.take(root);
             }
@@ -217,7 +223,9 @@ final class YamlDocument {
 
     /** A fault of a field, at its line or, if the file does not name it, at the line of what encloses it. */
     PolicyFault faultAt(String field, String problem) {
-        return new PolicyFault(file, lineOf(field), field, Paths.show(Paths.at(tree, field)), problem);
+        JsonNode value = Paths.at(tree, field);
+        return new PolicyFault(file, lineOf(field), field, Paths.show(value),
+                problem + (value.isValueNode() ? YamlText.cutValue(source, lineOf(field)) : ""));
     }
 
     private int lineOf(String field) {

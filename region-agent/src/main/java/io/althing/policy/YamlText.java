@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -33,6 +34,9 @@ public final class YamlText {
     private static final int MOST_TABS = 200;
     /** A value that begins with a character by which YAML marks something else than text. */
     private static final Pattern MARKED = Pattern.compile("(?:[:,\\[-]\\s+|\\[)([*&!%@`]|>=)");
+
+    /** A comment that may have been meant as a value or its end: {@code owner: #team}, {@code reason: fixes #12}. */
+    private static final Pattern CUT_VALUE = Pattern.compile("[^#\"']*[^\\s#]\\s+#[^\\s#].*");
 
     private YamlText() {}
 
@@ -162,6 +166,24 @@ public final class YamlText {
                 .formatted(refused.getCodePoint());
     }
 
+    /** What to say of a value in that line which is missing or wrong, if a {@code #} may have cut it; else nothing. */
+    public static String cutValue(String text, int line) {
+        return text.lines().skip(Math.max(0, line - 1)).limit(line > 0 ? 1 : 0).anyMatch(CUT_VALUE.asMatchPredicate())
+                ? comment(line)
+                : "";
+    }
+
+    /** The same for the field of this name. */
+    public static String cutValue(String text, String field) {
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size()).filter(at -> lines.get(at).strip().startsWith(field + ":"))
+                .mapToObj(at -> cutValue(text, at + 1)).filter(hint -> !hint.isEmpty()).findFirst().orElse("");
+    }
+
+    private static String comment(int line) {
+        return "; the # in line " + line + " begins a comment; put a value with # in quotes";
+    }
+
     /** What is likely wrong with the text, mostly in the line at which the reader stopped or the one before, and what to do about it; else nothing. */
     public static String hint(String text, MarkedYamlEngineException stopped) {
         int line = stopped.getProblemMark().map(mark -> mark.getLine() + 1).orElse(0);
@@ -172,6 +194,12 @@ public final class YamlText {
             }
             if (at <= line && lines.get(at - 1).matches("\\s*/[/*].*")) {
                 return "; begin the comment in line " + at + " with #, or remove it";
+            }
+        }
+        int begun = stopped.getContextMark().map(mark -> mark.getLine() + 1).orElse(line);
+        for (int at = Math.max(1, begun); at <= Math.min(line, lines.size()); at++) {
+            if (lines.get(at - 1).matches("[^#]*\\s#.*[\\]}].*")) {
+                return comment(at);
             }
         }
         for (int at = line; at >= Math.max(1, line - 1); at--) {

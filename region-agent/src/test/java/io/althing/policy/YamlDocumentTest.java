@@ -12,6 +12,24 @@ class YamlDocumentTest {
         return YamlDocument.parse("policy.yaml", text.getBytes(StandardCharsets.UTF_8)).faults();
     }
 
+    private static String complaint(String metadata, String spec) {
+        String text = "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata:" + metadata + "\nspec: " + spec + "\n";
+        return ((PolicyFile.Result.Faulty) PolicyFile.read("eu.yaml", text.getBytes(StandardCharsets.UTF_8))).text();
+    }
+
+    @Test
+    void a_value_that_a_comment_cut_off_is_named_as_the_cause() {
+        assertThat(complaint(" {region: eu, owner: team #4}", "{}")).contains("the # in line 3 begins a comment");
+        assertThat(complaint("\n  region: eu\n  owner: #ml-team", "{}")).contains("the # in line 5 begins a comment");
+        assertThat(complaint("\n  region: EU # ours", "{}")).doesNotContain("begins a comment");
+    }
+
+    @Test
+    void a_value_that_only_looks_right_is_told_to_lose_or_get_quotes() {
+        assertThat(complaint(" {region: eu}", "{gates: {approvals: {count: \"1\"}}}")).contains("remove the quotes");
+        assertThat(complaint(" {region: eu, owner: 7}", "{}")).contains("put text in quotes");
+    }
+
     @Test
     void separators_with_nothing_between_them_are_no_documents() throws Exception {
         assertThat(faults("---\n# a template\n---\nkind: Rollout\n---\n")).isEmpty();

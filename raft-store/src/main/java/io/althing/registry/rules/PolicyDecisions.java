@@ -58,8 +58,10 @@ final class PolicyDecisions {
         if (present.filter(p -> p.digest().equals(digest) && p.file().equals(file)).isPresent()) {
             return DecisionContext.notNow("unchanged", "region " + region + " has proposed this very file already");
         }
-        if (context.follows(FeatureLevel.SAFE_DEFAULTS) && present.flatMap(before -> context.state().get(Table.BLOBS, before.file().value())
-                .filter(text -> CutPolicyFile.lowersApprovals(before.policy(), text, policy, command.file()))).isPresent()) {
+        if (context.follows(FeatureLevel.SAFE_DEFAULTS) && present
+                .flatMap(before -> context.state().get(Table.BLOBS, before.file().value())
+                        .filter(text -> CutPolicyFile.lowersApprovals(before.policy(), text, policy, command.file())))
+                .isPresent()) {
             return DecisionContext.invalid("file", file, CutPolicyFile.PROBLEM);
         }
         return DecisionContext.accept(

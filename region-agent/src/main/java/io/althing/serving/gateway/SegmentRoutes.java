@@ -37,11 +37,15 @@ final class SegmentRoutes {
         return asked;
     }
 
-    private static boolean isMember(String[] pairs, Segment segment) {
-        for (String pair : pairs) {
-            int equals = pair.indexOf('=');
-            if (equals > 0 && pair.substring(0, equals).strip().equalsIgnoreCase(segment.attribute())
-                    && segment.values().contains(pair.substring(equals + 1).strip())) {
+    /** A part without a name is one more value of the attribute before it, as in {@code groups=staff,beta}. */
+    private static boolean isMember(String[] parts, Segment segment) {
+        boolean itsAttribute = false;
+        for (String part : parts) {
+            int equals = part.indexOf('=');
+            if (equals >= 0) {
+                itsAttribute = part.substring(0, equals).strip().equalsIgnoreCase(segment.attribute());
+            }
+            if (itsAttribute && segment.values().contains(part.substring(equals + 1).strip())) {
                 return true;
             }
         }

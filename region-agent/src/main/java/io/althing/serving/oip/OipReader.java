@@ -3,6 +3,7 @@ package io.althing.serving.oip;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.althing.serving.oip.InferenceException.Fault;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -185,6 +186,10 @@ public final class OipReader {
             return new InferenceException(Fault.REQUEST,
                     "JSON has no NaN and no Infinity; send null for a missing value of a tensor, and leave out labels and other fields that are not known",
                     e);
+        }
+        if (e instanceof StreamConstraintsException limit) {
+            return new InferenceException(Fault.REQUEST, "the body is beyond a limit of JSON: "
+                    + limit.getOriginalMessage().replaceFirst(", from `[^`]*`", ""), e);
         }
         String what = e instanceof JsonProcessingException json
                 ? json.getOriginalMessage().replaceFirst(" \\(start marker at .*", "") + place(json)

@@ -21,7 +21,11 @@ public abstract class Shaped {
     static void requireFilled(String name, long[] shape, int size) {
         if (capacity(shape) != size) {
             throw new IllegalArgumentException("tensor '" + name + "' has " + size + " values, but its shape "
-                    + Arrays.toString(shape) + " holds " + capacity(shape));
+                    + Arrays.toString(shape) + (capacity(shape) >= 0
+                            ? " holds " + capacity(shape)
+                            : Arrays.stream(shape).anyMatch(length -> length < 0)
+                                    ? " has a negative length"
+                                    : " holds more than " + Integer.MAX_VALUE));
         }
     }
 

@@ -111,7 +111,7 @@ public final class Fenced {
             if (!store.remember(fence, widens ? PATIENCE_TO_WIDEN : PATIENCE) && widens) {
                 return stableAlone(current, target, highest, Optional.empty())
                         .orElseThrow(() -> new RouterUnavailableException("the disk has yet to take index " + highest
-                                + ", and the canary gets no more traffic until then; check the disk of this agent"));
+                                + ", and the canary gets no more traffic until then; if this lasts, the disk or the machine is too slow"));
             }
         } catch (IOException e) {
             if (widens) {

@@ -55,7 +55,8 @@ final class ExampleRows {
                 if (parser.nextToken().isScalarValue()) {
                     settings.set(field, JSON.readTree(parser));
                 } else {
-                    fields.put(field, parser.isExpectedStartArrayToken() ? Map.of(UNNAMED, read(parser)) : named(parser));
+                    fields.put(field,
+                            parser.isExpectedStartArrayToken() ? Map.of(UNNAMED, read(parser)) : named(parser));
                 }
             }
             if (parser.nextToken() != null) {

@@ -23,7 +23,8 @@ public record ExampleSettings(double tolerance, OptionalInt batch) {
         JsonNode tolerance = fields.apply("tolerance");
         if (!tolerance.isMissingNode()
                 && !(tolerance.isNumber() && tolerance.asDouble() >= 0 && Double.isFinite(tolerance.asDouble()))) {
-            throw new IllegalArgumentException("the examples' 'tolerance' must be a number from 0 on, not " + tolerance);
+            throw new IllegalArgumentException(
+                    "the examples' 'tolerance' must be a number from 0 on, not " + tolerance);
         }
         JsonNode batch = fields.apply("batch");
         if (!batch.isMissingNode() && !(batch.isInt() && batch.asInt() > 0)) {

@@ -178,7 +178,9 @@ public final class Examples {
             atOnce = took < quick ? Math.min(most, 2 * atOnce) : atOnce;
             for (int row = from; row < to; row++) {
                 Optional<String> difference = difference(answer, row, row - from, to - from);
-                distance = difference.isPresent() ? Math.max(distance, distance(answer, row, row - from, to - from)) : distance;
+                distance = difference.isPresent()
+                        ? Math.max(distance, distance(answer, row, row - from, to - from))
+                        : distance;
                 different += difference.isPresent() ? 1 : 0;
                 incomplete += difference.isPresent() && lacksValue(row) ? 1 : 0;
                 tied += difference.isPresent() && isTie(row) ? 1 : 0;
@@ -201,7 +203,8 @@ public final class Examples {
         }
         return (different - incomplete) * ONE_IN > rows
                 ? "Export the model again, and compare the exported file with the library" + (Double.isFinite(distance)
-                        ? ". Numbers differ by up to " + new BigDecimal(distance, new MathContext(2, RoundingMode.UP)).toPlainString()
+                        ? ". Numbers differ by up to "
+                                + new BigDecimal(distance, new MathContext(2, RoundingMode.UP)).toPlainString()
                                 + "; for a quantized model, give the examples that \"tolerance\", or the \"batch\" in which they were recorded"
                         : "")
                 : incomplete

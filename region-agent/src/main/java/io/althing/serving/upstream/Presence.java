@@ -54,7 +54,7 @@ final class Presence {
             return status == 200
                     ? noted(Optional.empty())
                     : lacking("its server answers " + status + " to GET " + at.getPath()
-                            + "/ready; load the version there again", status != 503);
+                            + "/ready; load the version there again" + UpstreamRuntime.KEEP_ALL, status != 503);
         } catch (HttpTimeoutException e) {
             return noted(before);
         } catch (IOException e) {

@@ -46,6 +46,9 @@ import org.slf4j.LoggerFactory;
  * and must serve each version by the registry's names. It need not tell what its models read and write.
  */
 public final class UpstreamRuntime implements ModelRuntime {
+    /** By default Triton serves only the highest version. */
+    static final String KEEP_ALL = " (Triton keeps several only with version_policy: { all {} })";
+
     private static final Logger LOG = LoggerFactory.getLogger(UpstreamRuntime.class);
     private static final String VERSION = "$version";
     private static final int TOO_LONG = 413;
@@ -123,7 +126,7 @@ public final class UpstreamRuntime implements ModelRuntime {
                             + " (" + UpstreamErrors.in(answer.body()) + "); " + (answer.statusCode() == 501
                                     ? "a server without versions needs an address for each, with " + VERSION
                                             + " in 'upstream'"
-                                    : "load the version there under this name first"),
+                                    : "load the version there under this name first" + KEEP_ALL),
                     null);
         }
         absence(at).ends(now());

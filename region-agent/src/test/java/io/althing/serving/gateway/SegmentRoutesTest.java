@@ -120,6 +120,13 @@ class SegmentRoutesTest {
     }
 
     @Test
+    void any_value_of_a_list_makes_a_user_a_member() throws Exception {
+        assertThat(answering("channel=staff,beta")).isEqualTo("digits.beta");
+        assertThat(answering("channel=staff, plan=free, team, device=ios")).isEqualTo("digits.pro");
+        assertThat(answering("channel=staff, device=ios,beta")).isEqualTo("digits");
+    }
+
+    @Test
     void the_first_served_segment_of_the_proxys_last_header_answers() throws Exception {
         assertThat(answering("plan=free, junk, myplan=pro, plan=Pro")).isEqualTo("digits");
         assertThat(answering("plan=team, channel=beta")).isEqualTo("digits.beta");
