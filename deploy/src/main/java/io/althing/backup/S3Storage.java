@@ -23,8 +23,7 @@ public final class S3Storage implements Storage {
      */
     public S3Storage(String address, Optional<URI> endpoint) throws IOException {
         AwsSettings aws = AwsSettings.ofProcess();
-        Optional<URI> server = aws.endpoint(endpoint);
-        this(address, server, aws.client(server));
+        this(address, aws.endpoint(endpoint), aws.client(aws.endpoint(endpoint)));
     }
 
     S3Storage(String address, Optional<URI> endpoint, S3ClientBuilder client) throws IOException {

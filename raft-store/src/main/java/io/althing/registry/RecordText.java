@@ -61,9 +61,11 @@ final class RecordText {
     private void record(Record record) {
         text.append(record.getClass().getSimpleName()).append('(');
         for (RecordComponent component : COMPONENTS.get(record.getClass())) {
-            if (component.getType() != Signature.class) {
+            Object value = Records.value(record, component);
+            if (component.getType() != Signature.class
+                    && !(value.equals(Optional.empty()) && component.isAnnotationPresent(AddedLater.class))) {
                 text.append(component.getName()).append('=');
-                write(Records.value(record, component));
+                write(value);
             }
         }
         text.append(')');

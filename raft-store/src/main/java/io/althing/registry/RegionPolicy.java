@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 public record RegionPolicy(Region region, String owner, Strategy strategy, List<Step> steps, Analysis analysis,
         Gates gates, Rollback rollback, Partition partition, Accepts accepts, Optional<Validation> validation,
         List<Tester> testers, Optional<Monitoring> monitoring, Optional<Retention> retention,
-        List<SignalRule> signals, Selector selector, List<RegionPolicy> forModels, Optional<Safeguards> safeguards) {
+        List<SignalRule> signals, Selector selector, List<RegionPolicy> forModels,
+        @AddedLater Optional<Safeguards> safeguards) {
     public RegionPolicy {
         steps = List.copyOf(steps);
         testers = List.copyOf(testers);

@@ -41,8 +41,8 @@ final class CutPolicyFile {
 
     /** Only the last document can be cut. Its profile does not matter if it states its count. */
     private static boolean lostField(String before, String now) {
-        String[] old = SEPARATOR.split(before + "\n");
-        String[] present = SEPARATOR.split(now.stripTrailing().replaceFirst("---\\z", "") + "\n");
+        String[] old = SEPARATOR.split(before, -1);
+        String[] present = SEPARATOR.split(now.stripTrailing().replaceFirst("---\\z", ""), -1);
         String last = present[present.length - 1];
         String was = old[Math.min(old.length, present.length) - 1];
         return (COUNT.matcher(last).find() ? Stream.of(ROLE) : Stream.of(PROFILE, COUNT, ROLE))
