@@ -32,7 +32,7 @@
     <!-- ahead of Vert.x's own, for repairs of holes -->
     <netty.version>4.2.22.Final</netty.version>
     <vertx.version>5.2.3</vertx.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
     <mock-oauth2-server.version>6.0.2</mock-oauth2-server.version>
     <axe.version>4.11.3</axe.version>
     <micrometer.version>1.18.1</micrometer.version>
