@@ -15,13 +15,15 @@ import java.util.stream.Stream;
  * @param fault what the region cannot serve; kept until it serves something again
  * @param additions the optional inputs and the outputs that versions have added here since the model was last stopped. Callers may name them
  *        whichever version answers
+ * @param probation of the last version that a rollout gave all users; kept after its end, while the target names that version
  */
 public record ServingTarget(ModelName model, Region region, Optional<VersionId> stable, Optional<CanaryShare> canary,
-        long index, Optional<Actual> actual, Optional<Fault> fault, Optional<IoSchema> additions) {
+        long index, Optional<Actual> actual, Optional<Fault> fault, Optional<IoSchema> additions,
+        Optional<Probation> probation) {
     /** Of a model whose interface has not changed. */
     public ServingTarget(ModelName model, Region region, Optional<VersionId> stable, Optional<CanaryShare> canary,
             long index, Optional<Actual> actual, Optional<Fault> fault) {
-        this(model, region, stable, canary, index, actual, fault, Optional.empty());
+        this(model, region, stable, canary, index, actual, fault, Optional.empty(), Optional.empty());
     }
 
     /** Why a version cannot be served, for people. */
@@ -60,7 +62,7 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
 
     /** This target without its canary. */
     public ServingTarget alone() {
-        return new ServingTarget(model, region, stable, Optional.empty(), index, actual, fault, additions);
+        return new ServingTarget(model, region, stable, Optional.empty(), index, actual, fault, additions, probation);
     }
 
     /** Whether the target has the region serve the version to anybody. */
@@ -103,20 +105,26 @@ public record ServingTarget(ModelName model, Region region, Optional<VersionId> 
 
     public ServingTarget aimed(Optional<VersionId> newStable, Optional<CanaryShare> newCanary, long atIndex) {
         return new ServingTarget(model, region, newStable, newCanary, atIndex, actual,
-                fault.filter(f -> newStable.isEmpty()), additions);
+                fault.filter(f -> newStable.isEmpty()), additions,
+                probation.filter(own -> newStable.equals(Optional.of(own.version()))
+                        || newCanary.filter(share -> share.rollout().equals(own.rollout())).isPresent()));
     }
 
     public ServingTarget reported(Actual report) {
         return new ServingTarget(model, region, stable, canary, index, Optional.of(report),
-                fault.filter(f -> report.stable().isEmpty()), additions);
+                fault.filter(f -> report.stable().isEmpty()), additions, probation);
     }
 
     public ServingTarget failing(Fault why) {
-        return new ServingTarget(model, region, stable, canary, index, actual, Optional.of(why), additions);
+        return new ServingTarget(model, region, stable, canary, index, actual, Optional.of(why), additions, probation);
     }
 
     public ServingTarget with(Optional<IoSchema> newAdditions) {
-        return new ServingTarget(model, region, stable, canary, index, actual, fault, newAdditions);
+        return new ServingTarget(model, region, stable, canary, index, actual, fault, newAdditions, probation);
+    }
+
+    public ServingTarget on(Probation own) {
+        return new ServingTarget(model, region, stable, canary, index, actual, fault, additions, Optional.of(own));
     }
 
     /** The region's targets by model, without those of deleted models. */

@@ -66,6 +66,7 @@ final class ActionExecutor {
     private final Installations installations;
     private final Rehearsals rehearsals;
     private final FetchedBlobs blobs;
+    private final Probations probations;
     private Outbox outbox;
 
     ActionExecutor(Region region, AgentParts parts, Dependencies dependencies) {
@@ -75,7 +76,26 @@ final class ActionExecutor {
         this.installations = new Installations(parts, dependencies.inbox(), lanes);
         this.rehearsals = new Rehearsals(parts, dependencies.inbox(), lanes, installations);
         this.blobs = new FetchedBlobs(parts, dependencies.inbox(), lanes);
+        this.probations = new Probations(parts, dependencies.policy().files());
         this.outbox = Outbox.of(parts.journal().entries());
+    }
+
+    /** Writes down the rollback of a version that has failed its probation, and says whether there was one. The next plan moves the traffic. */
+    boolean judgeProbations(RegionView view, AgentTime now) {
+        probations.follow(view, now);
+        Optional<JournalAct.WentBack> failed = probations.failed(view, outbox,
+                new SharedAlpha(dependencies.lease().agents()));
+        failed.ifPresent(act -> {
+            journal(act);
+            dependencies.analyses().find(act.rollout()).ifPresent(RolloutAnalysis::close);
+        });
+        return failed.isPresent();
+    }
+
+    private void journal(JournalAct.WentBack act) {
+        LOG.warn("version {} of model {} is rolled back in this region: {}", act.version(), act.model(), act.why());
+        parts.journal().append(act);
+        outbox = Outbox.of(parts.journal().entries());
     }
 
     void act(AgentAction action, RegionView view, AgentTime now) {
@@ -104,14 +124,12 @@ final class ActionExecutor {
     }
 
     private void goBack(AgentAction.LocalRollback back, AgentTime now) {
-        LOG.warn("version {} of model {} is rolled back in this region: {}", back.version(), back.model(), back.why());
         Optional<RolloutAnalysis> analysis = dependencies.analyses().find(back.rollout());
         Optional<Command.OpenRollbackVote> failedAnalysis = back.cause() == JournalAct.Cause.FAILED_ANALYSIS
                 ? analysis.map(running -> failedAnalysis(back, running))
                 : Optional.empty();
-        parts.journal().append(new JournalAct.WentBack(back.model(), back.rollout(), back.version(), back.cause(),
-                back.why(), failedAnalysis));
-        outbox = Outbox.of(parts.journal().entries());
+        journal(new JournalAct.WentBack(back.model(), back.rollout(), back.version(), back.cause(), back.why(),
+                failedAnalysis));
         LocalState.Placed current = placed.get(back.model());
         if (back.rest() == 0) {
             analysis.ifPresent(RolloutAnalysis::close);
@@ -385,6 +403,10 @@ final class ActionExecutor {
 
     Map<ModelName, List<RegionPolicy.Tester>> testers() {
         return testers;
+    }
+
+    List<AgentStatus.Probationer> probations() {
+        return probations.shown();
     }
 
     Outbox outbox() {

@@ -5,6 +5,7 @@ import io.althing.files.GitWorkTree;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Blob;
 import io.althing.registry.GitCommit;
+import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,14 @@ public interface AgentFiles {
     /** Forgets a rollout's analysis; does nothing if none is kept. */
     void forgetAnalysis(RolloutId rollout) throws IOException;
 
+    /** What was last kept of the evidence of a model's probation. Nothing unless implemented. */
+    default Optional<byte[]> probation(ModelName model) throws IOException {
+        return Optional.empty();
+    }
+
+    /** Replaces that as {@link #keepAnalysis} does; empty forgets it. */
+    default void keepProbation(ModelName model, Optional<byte[]> evidence) throws IOException {}
+
     /** Keeps the checks of a finished rollout to learn from. Keeps nothing unless implemented. */
     default void keepTrace(RolloutId rollout, byte[] trace) throws IOException {}
 
@@ -93,8 +102,21 @@ public interface AgentFiles {
 
             @Override
             public Optional<byte[]> analysis(RolloutId rollout) throws IOException {
-                Path file = file(rollout);
-                return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+                return read(file(rollout));
+            }
+
+            @Override
+            public Optional<byte[]> probation(ModelName model) throws IOException {
+                return read(file(model));
+            }
+
+            @Override
+            public void keepProbation(ModelName model, Optional<byte[]> evidence) throws IOException {
+                if (evidence.isPresent()) {
+                    DurableFiles.replace(file(model), evidence.get());
+                } else {
+                    Files.deleteIfExists(file(model));
+                }
             }
 
             @Override
@@ -142,6 +164,14 @@ public interface AgentFiles {
                     Files.deleteIfExists(old);
                 }
                 return traces;
+            }
+
+            private static Optional<byte[]> read(Path file) throws IOException {
+                return Files.exists(file) ? Optional.of(Files.readAllBytes(file)) : Optional.empty();
+            }
+
+            private Path file(ModelName model) {
+                return memory.resolve("probation-" + model + ".json");
             }
 
             private Path file(RolloutId rollout) {

@@ -11,7 +11,10 @@ import io.althing.earlywarning.RequestWatch;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
+import io.althing.registry.Probation;
 import io.althing.registry.Region;
+import io.althing.registry.VersionId;
+import io.althing.registry.evidence.LogWealth;
 import io.althing.serving.route.ActualWeights;
 import io.althing.telemetry.Telemetry;
 import java.time.Instant;
@@ -30,8 +33,9 @@ import java.util.Optional;
  */
 public record AgentStatus(Region region, Instant at, Link link, long index, JournalState journal,
         List<ActualWeights> serving, Map<ModelName, Double> traffic, List<Analysis> analyses, List<String> policyFaults,
-        List<String> troubles, Optional<Member> member, Optional<String> publicKey) {
+        List<String> troubles, Optional<Member> member, Optional<String> publicKey, List<Probationer> probations) {
     public AgentStatus {
+        probations = List.copyOf(probations);
         serving = List.copyOf(serving);
         traffic = Map.copyOf(traffic);
         analyses = List.copyOf(analyses);
@@ -114,6 +118,14 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
             findings = List.copyOf(findings);
         }
     }
+
+    /**
+     * A version on probation.
+     *
+     * @param rescued how many of its failed requests the previous version has answered since the agent started
+     */
+    public record Probationer(ModelName model, Probation probation, VersionId previous, long rescued,
+            LogWealth evidence) {}
 
     /** One of a region's several agents. */
     public record Member(String name, Team.Role role) {}

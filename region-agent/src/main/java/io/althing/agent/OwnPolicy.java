@@ -139,4 +139,8 @@ final class OwnPolicy {
     List<String> faults() {
         return faults.isEmpty() ? good.map(own -> refused.get(own.file().digest())).stream().toList() : faults;
     }
+
+    AgentFiles files() {
+        return files;
+    }
 }

@@ -129,6 +129,8 @@ public final class RegionAgent implements AutoCloseable {
         settled &= !hear(now);
         retries.attempt("asking the registry", now, () -> session.askIfDue(now, settled));
         settled &= !hear(now);
+        session.view().ifPresent(view -> retries.always("judging versions on probation", now,
+                () -> settled &= !executor.judgeProbations(view, now)));
         if (settled) {
             show(now, SHOW_AT_REST);
             return;
@@ -323,7 +325,7 @@ public final class RegionAgent implements AutoCloseable {
                 Stream.of(retries.all().stream(), executor.installations().unserved(), executor.readings().troubles(),
                         astray(local), segments.troubles(), lease.troubles(policy.good()))
                         .flatMap(sentences -> sentences).toList(),
-                lease.shown(now), parts.signer().publicKey());
+                lease.shown(now), parts.signer().publicKey(), executor.probations());
     }
 
     private Stream<String> astray(LocalState local) {

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
  *                "earlyWarning"?: {"level", "probability", "horizonChecks", "factors": [], "advice"},
  *                "anomaly": {"score", "share", "checks"},
  *                "requests"?: {"units", "findings": [{"quantity", "logEvidence", "distance"}]}}],
+ *  "probations": [{"model", "version", "rollout", "previous", "until"?, "rescued", "logRollback"}],
  *  "policyFaults": [], "troubles": []}
  * }</pre>
  */
@@ -63,11 +64,20 @@ public final class StatusPage {
                 status.traffic().getOrDefault(actual.model(), 0.0)));
         ArrayNode analyses = page.putArray("analyses");
         status.analyses().forEach(analysis -> analysis(analyses.addObject(), analysis, points));
+        ArrayNode probations = page.putArray("probations");
+        status.probations().forEach(version -> probation(probations.addObject(), version));
         ArrayNode faults = page.putArray("policyFaults");
         status.policyFaults().forEach(faults::add);
         ArrayNode troubles = page.putArray("troubles");
         status.troubles().forEach(troubles::add);
         return page.toString();
+    }
+
+    private static void probation(ObjectNode node, AgentStatus.Probationer own) {
+        node.put("model", own.model().value()).put("version", own.probation().version().value())
+                .put("rollout", own.probation().rollout().value()).put("previous", own.previous().value())
+                .put("rescued", own.rescued()).put("logRollback", own.evidence().toDouble());
+        own.probation().until().ifPresent(until -> node.put("until", until.toString()));
     }
 
     private static ObjectNode serving(ObjectNode node, ActualWeights actual) {

@@ -4,6 +4,7 @@ import io.althing.canary.Threshold.Absolute;
 import io.althing.canary.Threshold.OddsRatio;
 import io.althing.canary.Threshold.Ratio;
 import io.althing.canary.Threshold.Relative;
+import io.althing.registry.Boundary;
 
 /**
  * A boundary as one linear contrast of the two arms' means: sign·(canary − ratio·stable) − shift. It is above zero exactly
@@ -26,6 +27,16 @@ public record Margin(int sign, double ratio, double shift) {
             case Ratio r -> new Margin(sign, r.value().doubleValue(), 0);
             case OddsRatio o -> throw new IllegalArgumentException(
                     "an odds ratio of " + o.value().toPlainString() + " is not a linear contrast");
+        };
+    }
+
+    /** For a rate of failures, whose odds are about the rate itself. */
+    public static Margin ofFailures(Boundary boundary) {
+        double value = boundary.value().doubleValue();
+        return switch (boundary) {
+            case Boundary.Absolute _ -> new Margin(1, 1, value);
+            case Boundary.Relative _ -> new Margin(1, 1 + value, 0);
+            case Boundary.Ratio _,Boundary.OddsRatio _ -> new Margin(1, value, 0);
         };
     }
 }

@@ -7,6 +7,7 @@ import io.althing.registry.Segment;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.FenceStore;
+import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.RouterUnavailableException;
@@ -29,6 +30,9 @@ final class FakeRouter implements TrafficRouter {
     List<ArmOverride> testers = List.of();
     IoSchema allowed = IoSchema.EMPTY;
     List<Segment> segments = List.of();
+    /** Whether it is a gateway, which can fall back. */
+    boolean fallsBack;
+    Optional<OnProbation> probation = Optional.empty();
     private boolean broken;
     private boolean stuck;
     private boolean late;
@@ -42,6 +46,7 @@ final class FakeRouter implements TrafficRouter {
     /** Begins without routes, as a gateway does, and tells of each new one. */
     void restart(Consumer<ActualWeights> told) {
         routes.clear();
+        probation = Optional.empty();
         observer = told;
     }
 
@@ -77,6 +82,12 @@ final class FakeRouter implements TrafficRouter {
     public Optional<String> segment(List<Segment> wanted) {
         segments = wanted;
         return TrafficRouter.super.segment(wanted);
+    }
+
+    @Override
+    public boolean probation(ModelName model, Optional<OnProbation> version) {
+        probation = version.filter(_ -> fallsBack);
+        return fallsBack;
     }
 
     void breaks(boolean now) {

@@ -94,7 +94,8 @@ class StatusPageTest {
                         .mapToObj(check -> new AgentStatus.Point(check, Math.PI, Math.PI, Math.PI)).toList(),
                 one.metrics(), one.differences(), one.outlook(), one.counted());
         var busy = new AgentStatus(status.region(), status.at(), status.link(), 1, status.journal(), List.of(),
-                Map.of(), Collections.nCopies(200, old), List.of(), List.of(), Optional.empty(), Optional.empty());
+                Map.of(), Collections.nCopies(200, old), List.of(), List.of(), Optional.empty(), Optional.empty(),
+                List.of());
         assertThat(StatusPage.forNode(busy)).hasSizeLessThan(1 << 20).contains("{\"check\":1,", "{\"check\":500,");
     }
 
@@ -104,7 +105,8 @@ class StatusPageTest {
         var served = new ActualWeights(World.DIGITS, 1, Optional.of(World.V1), Optional.of(copies), Optional.empty());
         var status = new AgentStatus(new Region("eu-west"), Instant.EPOCH,
                 new AgentStatus.Link(true, 0, Optional.empty()), 1, new AgentStatus.JournalState("id", 0, 0, 0, 0),
-                List.of(served), Map.of(), List.of(), List.of(), List.of(), Optional.empty(), Optional.empty());
+                List.of(served), Map.of(), List.of(), List.of(), List.of(), Optional.empty(), Optional.empty(),
+                List.of());
 
         JsonNode canary = new ObjectMapper().readTree(StatusPage.json(status)).at("/serving/0/canary");
 

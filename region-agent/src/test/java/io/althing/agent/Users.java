@@ -4,6 +4,7 @@ import static io.althing.agent.World.DIGITS;
 import static io.althing.agent.World.V1;
 
 import io.althing.canary.Arm;
+import io.althing.canary.ProbationEvidence.Result;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.VersionId;
 import io.althing.serving.gateway.FeedbackSink;
@@ -92,6 +93,9 @@ final class Users {
         boolean down = meetsOutage();
         boolean failed = down || (!away && hits(version, failing));
         boolean lost = version.equals(V1) ? down : failed && meetsOutage();
+        router.probation.filter(own -> own.version().equals(version) && !copied && !away)
+                .ifPresent(own -> own.begins(user, nanos.getAsLong())
+                        .ends(failed ? (lost ? Result.LOST : Result.RESCUED) : Result.ANSWERED, nanos.getAsLong()));
         Arm arm = copied ? Arm.CANARY : choice.arm();
         prometheus.filter(server -> failed).ifPresent(server -> server.failed(arm));
         prometheus.filter(server -> !away).ifPresent(server -> server.answered(arm, nanos.getAsLong()));

@@ -53,11 +53,15 @@ final class RollbackVoteDecisions {
                             "there is already a vote '"
                                     + command.rollbackVote() + "' already; an id is used once"));
         }
+        Optional<Event> reopening = Probations.reopening(context.state(), command, found.get());
+        if (reopening.isPresent()) {
+            return unproven(command, found.get()).orElseGet(() -> opened(context, command, found.get(), reopening));
+        }
         Optional<ServingTarget> late = LateVerdict.target(context, found.get(), command.evidence().check());
         return (late.isPresent() ? Optional.<Outcome>empty() : unfit(context, command, found.get()))
                 .or(() -> unproven(command, found.get()))
                 .orElseGet(() -> late.map(target -> LateVerdict.taken(context, command, found.get(), target))
-                        .orElseGet(() -> opened(context, command, found.get())));
+                        .orElseGet(() -> opened(context, command, found.get(), Optional.empty())));
     }
 
     private static Optional<Outcome> unfit(DecisionContext context, Command.OpenRollbackVote command,
@@ -135,7 +139,8 @@ final class RollbackVoteDecisions {
                         "needs " + COMPONENTS + " components and a share of 0 or more"));
     }
 
-    private static Outcome opened(DecisionContext context, Command.OpenRollbackVote command, RolloutSteps.Place place) {
+    private static Outcome opened(DecisionContext context, Command.OpenRollbackVote command, RolloutSteps.Place place,
+            Optional<Event> reopening) {
         Rollout rollout = place.rollout();
         Region region = command.region();
         List<Region> voters = voters(context, rollout);
@@ -146,11 +151,12 @@ final class RollbackVoteDecisions {
         var vote = new Vote(command.rollbackVote(), region, Vote.Choice.ROLLBACK, command.evidence(), command.basis(),
                 command.signature(), context.at().time());
         var story = new PendingEvents(context);
+        reopening.ifPresent(story::add);
         story.addAll(WayBack.leave(context.state(), place.part(), rollout.model(), rollout.version(),
                 command.minor() ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL,
                 LateVerdict.FAILED + ": " + command.basis()));
         if (context.follows(FeatureLevel.REGIONS) && !Regions.present(context.state(), region)) {
-            LateVerdict.afterLeaving(story, rollout,
+            LateVerdict.afterLeaving(story, story.state().get(Table.ROLLOUTS, rollout.id().value()).orElseThrow(),
                     "analysis failed in " + region + ", which is absent and has no vote: " + command.basis());
             return story.accepted();
         }

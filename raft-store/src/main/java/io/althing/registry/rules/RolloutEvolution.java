@@ -138,6 +138,7 @@ final class RolloutEvolution {
     static void advanced(Draft draft, Event.RegionAdvanced e, Applied at) {
         step(draft, e.rollout(), e.region(),
                 p -> p.advanced(e.step(), e.weightBasisPoints(), e.agreedMillis(), e.phase(), at.index()), at);
+        Probations.advanced(draft, e);
         draft.get(Table.ROLLOUTS, e.rollout().value())
                 .ifPresent(r -> {
                     Leftovers.rolledOut(draft, r.model(), r.version(), e.region());
@@ -244,6 +245,7 @@ final class RolloutEvolution {
     static void actual(Draft draft, Event.ActualReported e, Applied at) {
         draft.update(Table.TARGETS, Table.key(e.model(), e.region()), t -> t.reported(e.actual()));
         Leftovers.confirmed(draft, e.model(), e.region());
+        Probations.reported(draft, e, at);
         e.actual().stable().ifPresent(version -> served(draft, e.model(), e.region(), version, at));
     }
 

@@ -5,11 +5,13 @@ import io.althing.canary.Check;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.EvidenceReplay;
 import io.althing.canary.JoinedChecks;
+import io.althing.canary.ProbationEvidence;
 import io.althing.codec.RecordJson;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.MetricRule;
+import io.althing.registry.Probation;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
@@ -29,9 +31,10 @@ import java.util.stream.Collectors;
  * recompute the evidence under any policy. Those of a long analysis are joined ({@link JoinedChecks}).
  *
  * @param scales how each metric was counted ({@link AnalysisSettings#scaleText}); earlier builds do not say
+ * @param probation in place of checks, if the version failed its probation
  */
 public record CheckRecord(int schema, RolloutId rollout, Region region, List<CheckCounts> checks,
-        SortedMap<String, String> scales) {
+        SortedMap<String, String> scales, Optional<ProbationEvidence.Pairs> probation) {
     /** The schema this build writes. */
     public static final int SCHEMA = 1;
 
@@ -43,7 +46,12 @@ public record CheckRecord(int schema, RolloutId rollout, Region region, List<Che
     public static CheckRecord of(RolloutId rollout, Region region, List<CheckCounts> checks, RegionPolicy policy) {
         SortedMap<String, String> scales = new TreeMap<>();
         policy.analysis().metrics().forEach(rule -> scales.put(rule.name(), AnalysisSettings.scaleText(rule)));
-        return new CheckRecord(SCHEMA, rollout, region, checks, scales);
+        return new CheckRecord(SCHEMA, rollout, region, checks, scales, Optional.empty());
+    }
+
+    /** The pairs of a probation. */
+    public static CheckRecord of(RolloutId rollout, Region region, ProbationEvidence.Pairs pairs) {
+        return new CheckRecord(SCHEMA, rollout, region, List.of(), new TreeMap<>(), Optional.of(pairs));
     }
 
     /** The policy's metrics that were counted here on another scale, so that their counts mean nothing under it. */
@@ -60,6 +68,10 @@ public record CheckRecord(int schema, RolloutId rollout, Region region, List<Che
      * @throws IllegalArgumentException if counts of an earlier build do not fit their metric
      */
     LogWealth evidence(RegionPolicy policy) {
+        if (probation.isPresent()) {
+            return new ProbationEvidence(Probation.margin(policy.analysis()), probation.get(), List.of()).wealth()
+                    .mixture();
+        }
         Set<String> alike = policy.analysis().metrics().stream().map(MetricRule::name)
                 .filter(Predicate.not(countedOtherwise(policy)::contains)).collect(Collectors.toSet());
         List<Check> judged = EvidenceReplay.replay(AnalysisSettings.settings(policy), List.of(),
@@ -98,7 +110,8 @@ public record CheckRecord(int schema, RolloutId rollout, Region region, List<Che
                 .map(settings -> proving(asked.evidence().rollback(), settings, checks)).orElse(List.of());
         return new Command.OpenRollbackVote(asked.rollbackVote(), asked.rollout(), asked.region(), asked.evidence(),
                 asked.basis(), asked.minor(),
-                new CheckRecord(SCHEMA, asked.rollout(), asked.region(), told, whole.scales()).blob(json),
+                new CheckRecord(SCHEMA, asked.rollout(), asked.region(), told, whole.scales(), whole.probation())
+                        .blob(json),
                 asked.journal(), asked.signature());
     }
 

@@ -42,7 +42,9 @@ final class RollbackVotePlan {
         }
         Optional<Vote> former = view.votes().stream().filter(v -> v.region().equals(now.view().region())).findFirst();
         GlobalPolicy.RollbackVoteRules rules = view.rules().orElseGet(() -> now.view().global().rollbackVote());
-        Optional<Command.CastVote> own = ownChecks(now, rollbackVote, rules.alphaVote());
+        Optional<Command.CastVote> own = ownChecks(now, rollbackVote, rules.alphaVote())
+                // that a canary was well says nothing of the version under full load
+                .filter(vote -> vote.choice() == Vote.Choice.ROLLBACK || !VoteByOpenersEvidence.onProbation(view));
         var actions = new ArrayList<AgentAction>();
         if (own.isEmpty() && former.isEmpty() && view.checkCounts().isEmpty()) {
             actions.addAll(missing(now, rollbackVote));

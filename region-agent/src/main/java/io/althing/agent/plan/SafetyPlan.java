@@ -2,8 +2,10 @@ package io.althing.agent.plan;
 
 import io.althing.agent.journal.JournalAct;
 import io.althing.registry.CanaryShare;
+import io.althing.registry.Probation;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.rules.RegionView;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouteTarget;
@@ -21,6 +23,8 @@ public final class SafetyPlan {
     static List<AgentAction> actions(AgentPlan.Situation now) {
         var actions = new ArrayList<AgentAction>();
         unfinished(now).forEach(actions::add);
+        actions.addAll(now.each(now.view().targets(), target -> "probation of model " + target.model(),
+                target -> failedProbation(now, target).stream().toList()));
         actions.addAll(now.eachRollout(part -> {
             ActualWeights actual = now.local().actual(part.rollout().model());
             boolean running = actual.canary().filter(share -> share.rollout().equals(part.rollout().id())).isPresent();
@@ -40,6 +44,21 @@ public final class SafetyPlan {
                 .sorted(Comparator.comparing(actual -> actual.model().value()))
                 .map(actual -> new AgentAction.ApplyTarget(new RouteTarget(actual.model(),
                         Math.max(0, actual.index()), actual.stable(), Optional.empty())));
+    }
+
+    /** The way back from a stable version that has failed its probation here, until the registry has taken that in. */
+    private static Optional<AgentAction> failedProbation(AgentPlan.Situation now, ServingTarget target) {
+        ActualWeights actual = now.local().actual(target.model());
+        return target.probation().map(Probation::version)
+                .filter(version -> actual.stable().equals(Optional.of(version))
+                        && now.local().harmWaits(target.model(), version))
+                .flatMap(version -> Optional.ofNullable(now.view().back().get(target.model()))
+                        .filter(back -> !back.equals(version)))
+                .flatMap(back -> {
+                    var way = new RouteTarget(target.model(), Math.max(0, actual.index()), Optional.of(back),
+                            Optional.empty());
+                    return TargetPlan.whenHosted(now, way).stream().findFirst();
+                });
     }
 
     private static Optional<AgentAction> analysis(AgentPlan.Situation now, RegionView.Part part) {

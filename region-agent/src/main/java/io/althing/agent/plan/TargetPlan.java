@@ -191,7 +191,7 @@ public final class TargetPlan {
         return now.local().hosted().contains(new LocalState.Hosted(wanted.model(), version));
     }
 
-    private static List<AgentAction> whenHosted(AgentPlan.Situation now, RouteTarget wanted) {
+    static List<AgentAction> whenHosted(AgentPlan.Situation now, RouteTarget wanted) {
         List<VersionId> missing = versions(wanted).filter(v -> !hosted(now, wanted, v)).toList();
         if (missing.isEmpty()) {
             return List.of(new AgentAction.ApplyTarget(wanted));

@@ -5,6 +5,7 @@ import io.althing.policy.AnalysisSettings;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicy;
+import io.althing.registry.Probation;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVote;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The vote of a region that has no checks of its own. */
+/** The vote of a region that has no checks of its own, or none that speak to a failed probation. */
 final class VoteByOpenersEvidence {
     private static final RecordJson JSON = new RecordJson();
 
@@ -38,12 +39,19 @@ final class VoteByOpenersEvidence {
         Optional<RegionPolicy> own = now.view().rollouts().stream()
                 .filter(p -> p.rollout().id().equals(rollbackVote.rollout())).map(RegionView.Part::policy).findFirst();
         Optional<Blob> counts = view.checkCounts().or(() -> rollbackVote.checkCounts().map(now.local().blobs()::get));
-        return own.flatMap(policy -> counts.map(blob -> replay(now, policy, rollbackVote, blob)));
+        return own.flatMap(policy -> counts.map(blob -> replay(now, policy, rollbackVote, blob, onProbation(view))));
+    }
+
+    /** Whether the version failed its probation where the vote was opened. */
+    static boolean onProbation(RegionView.RollbackVoteView view) {
+        return view.votes().stream().anyMatch(
+                vote -> view.rollbackVote().opener().equals(Optional.of(vote.region()))
+                        && Probation.gave(vote.evidence()));
     }
 
     private static Command.CastVote replay(AgentPlan.Situation now, RegionPolicy own, RollbackVote rollbackVote,
-            Blob counts) {
-        if (!AnalysisSettings.judges(own)) {
+            Blob counts, boolean onProbation) {
+        if (!AnalysisSettings.judges(own) && !onProbation) {
             return abstain(now, rollbackVote, "no checks here, and the policy of this region has no metrics");
         }
         CheckRecord record;
@@ -58,8 +66,12 @@ final class VoteByOpenersEvidence {
         List<String> otherwise = record.countedOtherwise(own);
         boolean harmful = peak.atLeast(VoteCounting.bound(own.analysis().alphaRollback()));
         String basis = String.format(Locale.ROOT,
-                "no checks here; the %d checks of %s give evidence of 1 in %s under this region's policy, which needs %s%s",
-                record.checks().isEmpty() ? 0 : record.checks().getLast().index(), rollbackVote.opener().orElseThrow(),
+                "%s of %s give evidence of 1 in %s under this region's policy, which needs %s%s",
+                onProbation
+                        ? "the failures in the probation"
+                        : "no checks here; the " + (record.checks().isEmpty() ? 0 : record.checks().getLast().index())
+                                + " checks",
+                rollbackVote.opener().orElseThrow(),
                 peak.oneIn(), PolicyRules.odds(own.analysis().alphaRollback()),
                 otherwise.isEmpty()
                         ? ""

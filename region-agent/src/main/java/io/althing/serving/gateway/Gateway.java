@@ -13,6 +13,7 @@ import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.AsyncFenceStore;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.Fenced;
+import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.TrafficRouter;
@@ -67,6 +68,7 @@ public final class Gateway implements TrafficRouter {
     private volatile long servingSince;
     private final Map<String, Supplier<String>> pages = new ConcurrentHashMap<>();
     private final Map<String, List<ArmOverride>> testers = new ConcurrentHashMap<>();
+    private final Map<String, OnProbation> probations = new ConcurrentHashMap<>();
     private final List<String> deployments = new CopyOnWriteArrayList<>();
     private final Listener users;
     private final Optional<Listener> operations;
@@ -209,6 +211,17 @@ public final class Gateway implements TrafficRouter {
     public boolean place(ModelName model, List<ArmOverride> wanted) {
         testers.put(model.value(), List.copyOf(wanted));
         return true;
+    }
+
+    @Override
+    public boolean probation(ModelName model, Optional<OnProbation> version) {
+        version.ifPresentOrElse(own -> probations.put(model.value(), own), () -> probations.remove(model.value()));
+        return true;
+    }
+
+    /** Empty unless that version of the model is on probation. */
+    Optional<OnProbation> probation(String model, VersionId version) {
+        return Optional.ofNullable(probations.get(model)).filter(own -> own.version().equals(version));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.OipMessage;
 import io.althing.serving.oip.OipPath;
 import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.TrafficSplit;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * in their own threads; so nothing here needs a lock.
  *
  * <p>A canary that is late may still answer, while stable is asked as well: the caller gets the first answer. Like stable, the canary has failed only if it is
- * silent until the deadline.
+ * silent until the deadline. A stable version on probation is asked like a canary, with the previous version in stable's place.
  */
 final class InferCall {
     private static final String WAITING = "too many requests are waiting; try again";
@@ -37,7 +38,10 @@ final class InferCall {
     private Optional<RequestReport> report = Optional.empty();
     private Optional<Fallback> fallback = Optional.empty();
     private Optional<Turn> asked = Optional.empty();
-    private boolean refused;
+    /** Why the canary refused the request, if it did. */
+    private Optional<String> refusal = Optional.empty();
+    /** Present if the request is for a stable version on probation. */
+    private Optional<OnProbation> probation = Optional.empty();
     /** The canary, if its time is over and it may still answer; and what the caller gets if stable did not and it does not either. */
     private Optional<Turn> late = Optional.empty();
     private Optional<Runnable> otherwise = Optional.empty();
@@ -116,13 +120,27 @@ final class InferCall {
             own.mirrored(copy);
             copy.send(message);
         }
+        Optional<OnProbation> tried = shared.gateway.probation(model, side.hosted().version()).filter(_ -> !tester);
+        probation = tried.filter(stable -> choice.arm() == Arm.STABLE && previous(stable).isPresent());
         if (choice.arm() == Arm.STABLE) {
-            ask(side.hosted(), false);
+            probation.ifPresent(stable -> own.onProbation(stable, true));
+            ask(side.hosted(), probation.isPresent());
         } else if (own.allowed() || side.hosted().restarting()) {
+            tried.ifPresent(monitored -> own.onProbation(monitored, false));
             ask(side.hosted(), true);
         } else {
             askStable(Fallback.EJECTED);
         }
+    }
+
+    private Optional<HostedVersion> previous(OnProbation stable) {
+        return shared.hosting.find(model, stable.previous().value());
+    }
+
+    /** How long the first version is asked alone. With all users on it, asking both early would double the load of a slow model. */
+    private Duration alone() {
+        GatewaySettings.Patience patience = shared.settings.patience();
+        return probation.isPresent() ? patience.deadline().dividedBy(2) : patience.candidate();
     }
 
     /** If a segment's model was stopped while it had the request, the request begins again. */
@@ -151,7 +169,7 @@ final class InferCall {
         }
         switch (admission) {
             case TAKEN ->
-                turn.after(candidate ? Math.min(left, shared.settings.patience().candidate().toNanos()) : left,
+                turn.after(candidate ? Math.min(left, alone().toNanos()) : left,
                         () -> timedOut(turn));
             case STUCK -> stuck(candidate);
             case RESTARTING -> restarting(candidate);
@@ -184,7 +202,7 @@ final class InferCall {
         if (!turn.question().candidate()) {
             turn.end();
             stableTimedOut(turn);
-        } else if (turn.begun() || turn.question().version().slowerThan(shared.settings.patience().candidate())) {
+        } else if (turn.begun() || turn.question().version().slowerThan(alone())) {
             late = Optional.of(turn);
             turn.endAfter(left(), () -> candidateTimedOut(turn));
             askStable(Fallback.TIMEOUT);
@@ -249,7 +267,7 @@ final class InferCall {
 
     /** What the canary failed before still counts, as its answers do. */
     private void withoutRoom(int status, String message) {
-        boolean failed = !refused && fallback.filter(why -> !why.excused()).isPresent();
+        boolean failed = refusal.isEmpty() && fallback.filter(why -> !why.excused()).isPresent();
         report.ifPresent(failed ? RequestReport::failedWithoutRoom : RequestReport::turnedAway);
         Reply.failure(request, status, message);
     }
@@ -259,7 +277,7 @@ final class InferCall {
      * request: only stable could tell whose mistake that was.
      */
     private void stableAway(int status, String message) {
-        if (fallback.isPresent() && !refused) {
+        if (fallback.isPresent() && refusal.isEmpty()) {
             fail(status, message);
         } else {
             failBlameless(status, message);
@@ -288,7 +306,7 @@ final class InferCall {
                 report.ifPresent(RequestReport::undecided);
                 fallback = Optional.of(Fallback.OVERLOADED);
             }
-            refused = outcome instanceof Outcome.Rejected;
+            refusal = outcome instanceof Outcome.Rejected rejected ? Optional.of(rejected.message()) : Optional.empty();
             lateEnded(turn, outcome instanceof Outcome.Answer answer ? Optional.of(answer) : Optional.empty());
             return;
         }
@@ -299,19 +317,23 @@ final class InferCall {
                 Reply.unreadable(request, malformed.message());
             }
             case Outcome.Rejected rejected when turn.question().candidate() -> {
-                refused = true;
+                refusal = Optional.of(rejected.message());
                 askStable(Fallback.FAILED);
             }
-            case Outcome.Rejected rejected -> settle(() -> {
-                report.ifPresent(RequestReport::refused);
-                Reply.error(request, 400, rejected.message());
-            });
+            case Outcome.Rejected rejected -> refuse(rejected.message());
             case Outcome.Away away when turn.question().candidate() -> restarting(true);
             case Outcome.Away away -> stableAway(502, away.message());
             case Outcome.Busy busy -> full(turn.question().candidate(), busy.message());
             case Outcome.Failed failed when turn.question().candidate() -> askStable(Fallback.FAILED);
             case Outcome.Failed failed -> fail(failed.status(), failed.message());
         }
+    }
+
+    private void refuse(String message) {
+        settle(() -> {
+            report.ifPresent(RequestReport::refused);
+            Reply.error(request, 400, refusal.filter(_ -> probation.isPresent()).orElse(message));
+        });
     }
 
     private void askStable(Fallback why) {
@@ -321,7 +343,7 @@ final class InferCall {
             drop();
             unserved(false);
         } else {
-            ask(now.stable().hosted(), false);
+            ask(probation.flatMap(this::previous).orElse(now.stable().hosted()), false);
         }
     }
 
@@ -365,6 +387,10 @@ final class InferCall {
     }
 
     private void fail(int status, String message) {
+        if (probation.isPresent() && refusal.isPresent()) {
+            refuse(message);
+            return;
+        }
         report.ifPresent(RequestReport::stableFailed);
         long stable = elapsed() - asked.map(turn -> turn.question().after()).orElse(0L);
         long waited = asked.map(Turn::waitedHere).orElse(0L);

@@ -1,10 +1,12 @@
 package io.althing.serving.gateway;
 
+import io.althing.canary.ProbationEvidence;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.gateway.HostedVersion.Outcome;
 import io.althing.serving.oip.RequestMetrics;
+import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.TrafficSplit;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +41,9 @@ final class RequestReport {
     /** When stable answered in a late canary's place. */
     private Optional<Long> replacedAt = Optional.empty();
     private Optional<Long> candidateTook = Optional.empty();
+    private Optional<OnProbation.Request> probation = Optional.empty();
+    /** Whether the version that is asked like a canary is the stable one. The breaker is that of another. */
+    private boolean stableOnProbation;
 
     /**
      * Where the request belongs.
@@ -66,6 +71,17 @@ final class RequestReport {
         mirrored = Optional.of(copy);
     }
 
+    /** The version that is asked now is on probation. */
+    void onProbation(OnProbation version, boolean stable) {
+        probation = Optional.of(version.begins(facts.unit(), receivedAt));
+        stableOnProbation = stable;
+    }
+
+    private void tellProbation(ProbationEvidence.Result result) {
+        probation.ifPresent(request -> request.ends(result, shared.parts.chance().nanoClock().getAsLong()));
+        probation = Optional.empty();
+    }
+
     /** Whether the request may say something of two versions. */
     boolean compares() {
         return placement.breaker().isPresent();
@@ -84,7 +100,7 @@ final class RequestReport {
 
     /** The version it was meant for answered. */
     void answered(boolean candidate, VersionId version, Outcome.Answer answer) {
-        placement.breaker().ifPresent(candidate ? Breaker::succeeded : own -> own.stable(false));
+        placement.breaker().ifPresent(candidate && !stableOnProbation ? Breaker::succeeded : own -> own.stable(false));
         noteCaller();
         mirrored.ifPresent(copy -> copy.answered(Optional.of(version), answer.prediction(), queued()));
         tell(false, Optional.of(version), answer.prediction(), new RequestMetrics(Map.of(), answer.sight()),
@@ -125,8 +141,10 @@ final class RequestReport {
 
     /** Stable answered in the canary's place. */
     void answeredFor(Fallback why, VersionId stable) {
-        placement.breaker().ifPresent(own -> own.stable(false));
-        boolean outage = (why == Fallback.FAILED || why == Fallback.TIMEOUT) && waitedOutAnOutage();
+        placement.breaker().ifPresent(own -> own.stable(stableOnProbation && !why.excused()));
+        mirrored.ifPresent(copy -> copy.answered(Optional.empty(), Optional.empty(), false));
+        boolean outage = !stableOnProbation && (why == Fallback.FAILED || why == Fallback.TIMEOUT)
+                && waitedOutAnOutage();
         if (outage) {
             undecided();
         }
@@ -135,7 +153,7 @@ final class RequestReport {
             return;
         }
         long now = shared.parts.chance().nanoClock().getAsLong();
-        if (why != Fallback.EJECTED && placement.breaker()
+        if (why != Fallback.EJECTED && !stableOnProbation && placement.breaker()
                 .filter(own -> own.failed(receivedAt, replacedAt.orElse(now), facts.unit())).isPresent()) {
             LOG.warn("circuit breaker open: the canary of model {} keeps failing and gets no requests for {}",
                     placement.model(), shared.settings.breaker().coolDown());
@@ -173,7 +191,8 @@ final class RequestReport {
     /** The canary failed, and stable had no room to answer in its place. While stable fails or hangs too, its own users who find no room count for nothing. */
     void failedWithoutRoom() {
         undecided();
-        if (placement.breaker().filter(own -> own.stableWell(receivedAt)).isEmpty()) {
+        mirrored.ifPresent(copy -> copy.turnedAway(false));
+        if (!stableOnProbation && placement.breaker().filter(own -> own.stableWell(receivedAt)).isEmpty()) {
             tell(true, Optional.empty(), Optional.empty(), RequestMetrics.NONE, false);
             return;
         }
@@ -207,6 +226,7 @@ final class RequestReport {
     void dropped() {
         undecided();
         mirrored.ifPresent(MirroredRequest::dropped);
+        tellProbation(ProbationEvidence.Result.NONE);
         observer.dropped();
     }
 
@@ -227,7 +247,14 @@ final class RequestReport {
 
     /** The canary begins anew. */
     void restarted() {
-        placement.breaker().ifPresent(Breaker::succeeded);
+        placement.breaker().filter(_ -> !stableOnProbation).ifPresent(Breaker::succeeded);
+    }
+
+    private static ProbationEvidence.Result result(boolean failed, boolean answered) {
+        if (!failed) {
+            return ProbationEvidence.Result.ANSWERED;
+        }
+        return answered ? ProbationEvidence.Result.RESCUED : ProbationEvidence.Result.LOST;
     }
 
     private void tell(boolean failed, Optional<VersionId> servedBy, Optional<String> prediction,
@@ -240,6 +267,7 @@ final class RequestReport {
     private void tell(boolean failed, Optional<VersionId> servedBy, Optional<String> prediction,
             RequestMetrics metrics,
             boolean counts, long nanos) {
+        tellProbation(counts ? result(failed, servedBy.isPresent()) : ProbationEvidence.Result.NONE);
         if (servedBy.isEmpty() && !counts && !refused) {
             shared.parts.observer().turnedAway(new ModelName(placement.model()));
         }

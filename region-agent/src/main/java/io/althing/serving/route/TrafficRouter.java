@@ -55,6 +55,15 @@ public interface TrafficRouter extends AutoCloseable {
                 "your own router is not told of segments; let it choose the segment's model itself, or stop that model here");
     }
 
+    /**
+     * Has the previous version answer what the model's version on probation fails, and tells of its requests; empty ends that.
+     *
+     * @return false if this router cannot
+     */
+    default boolean probation(ModelName model, Optional<OnProbation> version) {
+        return false;
+    }
+
     /** Names the optional inputs and the outputs that callers may use although a version lacks them; replaces the model's earlier ones. */
     default void allow(ModelName model, IoSchema additions) {}
 

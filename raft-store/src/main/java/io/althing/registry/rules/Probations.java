@@ -1,0 +1,51 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Applied;
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.Probation;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Table;
+import java.util.Optional;
+
+/** When a version's {@link Probation} begins, and what becomes of a rollout that has ended if the version fails it. */
+final class Probations {
+    private Probations() {}
+
+    /** Only a rollout that gives a region's users another version begins one; a rollback does not. */
+    static void advanced(Draft draft, Event.RegionAdvanced e) {
+        RolloutSteps.place(draft, e.rollout(), e.region())
+                .filter(place -> FeatureLevel.agreed(draft) >= FeatureLevel.SAFE_DEFAULTS && place.part().full()
+                        && !place.part().unjudged(place.rollout().version()) && place.policy().probation().isPositive())
+                .ifPresent(place -> draft.update(Table.TARGETS, Table.key(place.rollout().model(), e.region()),
+                        target -> target.on(Probation.of(place.rollout(), place.policy()))));
+    }
+
+    static void reported(Draft draft, Event.ActualReported e, Applied at) {
+        String key = Table.key(e.model(), e.region());
+        draft.get(Table.TARGETS, key).ifPresent(target -> target.probation()
+                .filter(probation -> e.actual().stable().equals(Optional.of(probation.version())))
+                .ifPresent(probation -> draft.put(Table.TARGETS, key, target.on(probation.confirmed(at.time())))));
+    }
+
+    /**
+     * What takes an ended rollout up again, so that the regions vote on the verdict of a probation. Empty once the model has a later rollout: then it
+     * is a {@link LateVerdict}. The verdict may come after the probation's end, from a region that was cut off.
+     */
+    static Optional<Event> reopening(RegistryState state, Command.OpenRollbackVote verdict, RolloutSteps.Place place) {
+        Rollout rollout = place.rollout();
+        boolean failed = Probation.gave(verdict.evidence()) && place.part().full()
+                && state.get(Table.TARGETS, Table.key(rollout.model(), verdict.region()))
+                        .flatMap(target -> target.probation()).filter(own -> own.rollout().equals(rollout.id()))
+                        .isPresent();
+        boolean succeeded = rollout.state() == Rollout.State.SUCCEEDED
+                || rollout.state() == Rollout.State.SUCCEEDED_PARTLY;
+        return failed && succeeded && !Succession.isBeside(state, rollout)
+                && Succession.beside(state, rollout.model()).isEmpty()
+                        ? Optional.of(new Event.RolloutMoved(rollout.id(), Rollout.State.MONITORING,
+                                rollout.version() + " failed its probation in " + verdict.region()))
+                        : Optional.empty();
+    }
+}

@@ -1,0 +1,175 @@
+package io.althing.canary;
+
+import io.althing.registry.Boundary;
+import io.althing.registry.evidence.ComponentWealth;
+import io.althing.registry.evidence.LogWealth;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Evidence that a version with all users fails more often than the previous one and a margin: an e-process, valid at any time. Pure; not thread-safe.
+ *
+ * <p>The previous version sees only the requests that the new one fails. Each is paired with the next request of another user: the previous version's
+ * result on the first stands against the new version's on the second. Trouble of both versions makes as many pairs for the new one as against it.
+ * The bets begin anew at every pair with a share of the stake, so that a long good time hides no later harm.
+ *
+ * <p>The users of a pair against the version count no more, so a few who return often decide nothing.
+ */
+public final class ProbationEvidence {
+    /** After a pair against the version, so that one moment's trouble is one pair. */
+    public static final Duration REST = Duration.ofSeconds(1);
+    /** In the order of {@link ComponentWealth#WEIGHTS}. */
+    private static final double[] BETS = {0.99, 0.95, 0.9, 0.8, 0.6, 0.3, 0.1};
+    private static final double MOST_WEALTH = 1e15;
+    private static final int MOST_KEPT = 8_192;
+    private static final char AGAINST = '+';
+    private static final char FOR = '-';
+    private static final char TIE = '0';
+
+    /** What became of a request to the version on probation. */
+    public enum Result {
+        ANSWERED,
+        /** It failed, and the previous version answered. */
+        RESCUED,
+        /** Both failed. */
+        LOST,
+        /** It says nothing of a version: the caller's mistake, too much load, a restart. */
+        NONE
+    }
+
+    /**
+     * The latest pairs, from which anybody can compute the evidence under another margin.
+     *
+     * @param earlier how many came before them
+     * @param pairs {@code +} against the version, {@code -} for it, {@code 0} for neither
+     */
+    public record Pairs(long earlier, String pairs) {
+        public static final Pairs NONE = new Pairs(0, "");
+
+        /** @throws IllegalArgumentException if these are no pairs */
+        public Pairs {
+            if (earlier < 0 || !pairs.matches("[-+0]*+")) {
+                throw new IllegalArgumentException("pairs are written as +, - and 0, and counted from 0");
+            }
+        }
+
+        public long against() {
+            return pairs.chars().filter(pair -> pair == AGAINST).count();
+        }
+
+        public long inFavour() {
+            return pairs.chars().filter(pair -> pair == FOR).count();
+        }
+    }
+
+    private record Failure(long user, Result result) {}
+
+    private final Margin margin;
+    private final double[] wealth = new double[BETS.length];
+    private final StringBuilder pairs = new StringBuilder();
+    private final Set<Long> spent = new HashSet<>();
+    private long earlier;
+    private Optional<Failure> unpaired = Optional.empty();
+    private Optional<Long> restsSince = Optional.empty();
+    private boolean drawn;
+
+    /** Without any evidence yet. */
+    public ProbationEvidence(Boundary margin) {
+        this(margin, Pairs.NONE, List.of());
+    }
+
+    /** Goes on from {@link #pairs} and {@link #spent}. */
+    public ProbationEvidence(Boundary margin, Pairs before, List<Long> spent) {
+        this.margin = Margin.ofFailures(margin);
+        this.earlier = before.earlier();
+        this.spent.addAll(spent);
+        before.pairs().chars().forEach(pair -> bet((char) pair));
+    }
+
+    /** Whether a failure waits for its pair. Until then {@link #begins} draws nobody, and an answer changes nothing. */
+    public boolean draws() {
+        return unpaired.isPresent() && !drawn;
+    }
+
+    /**
+     * A request comes. It is drawn before its result is known, since failures may be quicker than answers.
+     *
+     * @param nanos monotonic time
+     * @return whether it is drawn for a pair; then {@link #ends} must follow
+     */
+    public boolean begins(long user, long nanos) {
+        if (!draws() || spent.contains(user) || unpaired.orElseThrow().user() == user
+                || restsSince.filter(since -> nanos - since < REST.toNanos()).isPresent()) {
+            return false;
+        }
+        drawn = true;
+        return true;
+    }
+
+    /** @param wasDrawn what {@link #begins} said of the request */
+    public void ends(long user, boolean wasDrawn, Result result, long nanos) {
+        Optional<Failure> failure = Optional.of(new Failure(user, result))
+                .filter(_ -> result == Result.RESCUED || result == Result.LOST);
+        if (wasDrawn) {
+            drawn = false;
+            if (result != Result.NONE) {
+                pair(unpaired.orElseThrow(), user, result, nanos);
+                unpaired = failure;
+            }
+        } else if (unpaired.isEmpty() && !spent.contains(user)) {
+            unpaired = failure;
+        }
+    }
+
+    private void pair(Failure first, long user, Result second, long nanos) {
+        if (first.result() == Result.RESCUED && second == Result.RESCUED) {
+            if (spent.size() >= MOST_KEPT) {
+                spent.clear();
+            }
+            spent.addAll(List.of(first.user(), user));
+            restsSince = Optional.of(nanos);
+            bet(AGAINST);
+        } else {
+            bet(first.result() == Result.LOST && second == Result.ANSWERED ? FOR : TIE);
+        }
+    }
+
+    private void bet(char pair) {
+        double before = unstaked();
+        pairs.append(pair);
+        double stake = before - unstaked();
+        double excess = (pair == AGAINST ? 1 : pair == FOR ? -margin.ratio() : 0) - margin.shift();
+        for (int i = 0; i < BETS.length; i++) {
+            wealth[i] = Math.min(MOST_WEALTH,
+                    (wealth[i] + stake) * (1 + BETS[i] * excess / (margin.ratio() + margin.shift())));
+        }
+        if (pairs.length() > MOST_KEPT) {
+            pairs.deleteCharAt(0);
+            earlier++;
+        }
+    }
+
+    /** The part of the first wealth that is kept for later pairs. */
+    private double unstaked() {
+        return 1 / Math.sqrt(1.0 + earlier + pairs.length());
+    }
+
+    /** The evidence of each bet; harm is proven once their mixture reaches 1/alpha. */
+    public ComponentWealth wealth() {
+        return new ComponentWealth(
+                Arrays.stream(wealth).mapToObj(own -> LogWealth.of(StrictMath.log(own + unstaked()))).toList());
+    }
+
+    public Pairs pairs() {
+        return new Pairs(earlier, pairs.toString());
+    }
+
+    /** The users who count no more. */
+    public List<Long> spent() {
+        return spent.stream().sorted().toList();
+    }
+}

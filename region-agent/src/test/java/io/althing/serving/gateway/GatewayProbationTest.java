@@ -1,0 +1,101 @@
+package io.althing.serving.gateway;
+
+import static io.althing.serving.route.TrafficRouterContract.DIGITS;
+import static io.althing.serving.route.TrafficRouterContract.V1;
+import static io.althing.serving.route.TrafficRouterContract.V2;
+import static io.althing.serving.route.TrafficRouterContract.stable;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.ProbationEvidence;
+import io.althing.registry.Boundary;
+import io.althing.serving.route.OnProbation;
+import io.althing.serving.runtime.FakeModels;
+import java.math.BigDecimal;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** v2 is the stable version and on probation. */
+class GatewayProbationTest {
+    @TempDir
+    Path directory = Path.of("");
+    @AutoClose
+    private final GatewayBed bed = new GatewayBed();
+    private final OnProbation probation = new OnProbation(V2, V1,
+            new ProbationEvidence(new Boundary.Absolute(new BigDecimal("0.01"))));
+
+    @BeforeEach
+    void start() throws Exception {
+        bed.start(directory);
+        bed.gateway().apply(stable(1, V2));
+        bed.gateway().probation(DIGITS, Optional.of(probation));
+    }
+
+    private String pairs() {
+        return probation.read(ProbationEvidence::pairs).pairs();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FAILS, failed", "REFUSES, failed", "HANGS, timeout"})
+    void the_previous_version_answers_what_it_fails(FakeModels.Mood mood, String why) throws Exception {
+        assertThat(GatewayBed.version(bed.infer())).isEqualTo("v2");
+        bed.models().mood(V2, mood);
+
+        HttpResponse<String> answer = bed.infer();
+
+        assertThat(GatewayBed.version(answer)).isEqualTo("v1");
+        assertThat(GatewayBed.header(answer, "althing-arm")).isEqualTo("stable");
+        assertThat(GatewayBed.header(answer, "althing-fallback")).isEqualTo(why);
+    }
+
+    @Test
+    void such_a_failure_is_still_its_own_and_is_evidence() throws Exception {
+        bed.models().mood(V2, FakeModels.Mood.FAILS);
+        bed.infer();
+        bed.infer();
+
+        assertThat(pairs()).isEqualTo("+");
+        assertThat(bed.seen()).hasSize(2).allMatch(seen -> seen.key().version().equals(V2) && seen.request().failed());
+    }
+
+    @Test
+    void a_failure_of_both_is_no_evidence_against_it() throws Exception {
+        bed.models().mood(V1, FakeModels.Mood.FAILS);
+        bed.models().mood(V2, FakeModels.Mood.FAILS);
+        bed.infer();
+
+        assertThat(bed.infer().statusCode()).isEqualTo(500);
+        assertThat(pairs()).isEqualTo("0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REFUSES", "FAILS"})
+    void a_request_that_it_refuses_and_the_previous_one_does_not_answer_is_the_callers_mistake(FakeModels.Mood previous)
+            throws Exception {
+        bed.models().mood(V1, previous);
+        bed.models().mood(V2, FakeModels.Mood.REFUSES);
+        bed.infer();
+
+        assertThat(bed.infer().statusCode()).isEqualTo(400);
+        assertThat(pairs()).isEmpty();
+        assertThat(bed.seen()).noneMatch(seen -> seen.request().counts());
+    }
+
+    @Test
+    void nobody_answers_for_it_afterwards_or_while_the_previous_version_is_not_loaded() throws Exception {
+        bed.models().mood(V2, FakeModels.Mood.FAILS);
+        bed.gateway().probation(DIGITS, Optional.empty());
+        assertThat(bed.infer().statusCode()).isEqualTo(500);
+
+        bed.gateway().probation(DIGITS, Optional.of(probation));
+        bed.gateway().uninstall(DIGITS, V1);
+        assertThat(bed.infer().statusCode()).isEqualTo(500);
+        assertThat(pairs()).isEmpty();
+    }
+}
