@@ -348,6 +348,7 @@ public final class Words {
                     + e.owner().map(owner -> "; its owner is " + owner).orElse(""));
             case Event.ModelRenamed e -> Optional.of("model " + e.model() + " renamed to " + e.to());
             case Event.ModelDeleted e -> Optional.of("model " + e.model() + " deleted" + because(e.reason()));
+            case Event.CatalogTidied _ -> Optional.of("rows of a renamed or deleted model tidied");
             case Event.OriginRecorded e -> Optional.empty();
             case Event.VersionDescribed e -> Optional.of(e.model() + " " + e.version() + " has a new description");
             case Event.VersionTagged e -> Optional.of(e.model() + " " + e.version()

@@ -3,8 +3,10 @@ package io.althing.planner;
 import io.althing.registry.ActiveRollout;
 import io.althing.registry.Actor;
 import io.althing.registry.Applied;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Clock;
 import io.althing.registry.Command;
+import io.althing.registry.Moves;
 import io.althing.registry.NodeId;
 import io.althing.registry.Outcome;
 import io.althing.registry.Proposal;
@@ -78,6 +80,9 @@ public final class RolloutPlanner {
                 .forEach(region -> draft.offer(new Plan.Due("give-up/" + region, new Command.GiveUpRegion(region))));
         for (ActiveRollout active : state.all(Table.ACTIVE_ROLLOUTS, "")) {
             state.get(Table.ROLLOUTS, active.rollout().value()).ifPresent(draft::rollout);
+        }
+        if (!Moves.pending(state).isEmpty()) {
+            draft.offer(new Plan.Due("tidy", new CatalogCommand.TidyCatalog()));
         }
         return new Plan(draft.due, draft.reasons, draft.clock);
     }

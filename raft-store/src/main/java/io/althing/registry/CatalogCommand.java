@@ -52,6 +52,10 @@ public sealed interface CatalogCommand extends Command.OfCatalog {
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.CATALOG)
     record DeleteModel(ModelName model, @MaxSize(1000) String reason) implements CatalogCommand, OnModel {}
 
+    /** Takes one step of the {@link Moves}. */
+    @CommandRule(by = By.CONTROLLER, effect = Effect.GROWS, since = FeatureLevel.SAFE_DEFAULTS)
+    record TidyCatalog() implements CatalogCommand {}
+
     /**
      * Registers a version with its tags. It can be rolled out only if it has files, inputs and outputs. The expected revision is the number of the
      * last version of the same {@link Origin#request}, or 0.

@@ -291,6 +291,9 @@ public sealed interface Event {
 
     record ModelDeleted(ModelName model, String reason) implements Event {}
 
+    /** One step of the {@link Moves}. */
+    record CatalogTidied() implements Event {}
+
     /** @param by who registered the version */
     record OriginRecorded(ModelName model, VersionId version, Origin origin, String by) implements Event {}
 

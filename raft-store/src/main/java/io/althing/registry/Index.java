@@ -56,7 +56,13 @@ public final class Index {
             sources = List.copyOf(sources);
         }
 
+        /** Whether it lists every row under the key that readers know. */
         public boolean complete(RegistryState state) {
+            return built(state) && Moves.pending(state).isEmpty();
+        }
+
+        /** Whether it lists every row where that is stored. */
+        public boolean built(RegistryState state) {
             return state.get(Table.INDEX_PROGRESS, key).filter(done -> done.tables() == sources.size()).isPresent();
         }
     }
@@ -108,7 +114,7 @@ public final class Index {
 
         /** Those under a prefix with their keys, after a key. */
         public Stream<Row<ModelVersion>> rows(RegistryState state, String prefix, Optional<String> after) {
-            Stream<Row<ModelVersion>> rows = complete(state)
+            Stream<Row<ModelVersion>> rows = covers(state, prefix)
                     ? TableScan.rows(state, Table.INDEX, place() + prefix, after.map(key -> place() + key))
                             .map(entry -> entry.value().key())
                             .flatMap(key -> state.get(Table.VERSIONS, key).map(row -> new Row<>(key, row)).stream())
@@ -124,6 +130,13 @@ public final class Index {
     /** Whether every row is in the part {@link #CATALOG}. The lists below need that. */
     public static boolean complete(RegistryState state) {
         return CATALOG.complete(state);
+    }
+
+    /** Whether the part {@link #CATALOG} is complete for the versions under a prefix. */
+    public static boolean covers(RegistryState state, String prefix) {
+        Moves moves = Moves.pending(state);
+        return CATALOG.built(state) && (moves.isEmpty()
+                || ModelRows.model(Table.VERSIONS, prefix).filter(model -> !moves.concern(model)).isPresent());
     }
 
     /** Whether tags with this value are listed. White space around a value does not count. */
@@ -171,7 +184,7 @@ public final class Index {
 
     /** The rollouts under a model's name, in key order. It may miss one of the log entry that is being decided. */
     public static Stream<Rollout> rollouts(RegistryState state, ModelName model) {
-        return ORIGINS.complete(state)
+        return ORIGINS.built(state)
                 ? TableScan.keys(state, Table.INDEX, rolloutOf(model), Optional.empty())
                         .flatMap(key -> state.get(Table.ROLLOUTS, key.substring(rolloutOf(model).length())).stream())
                 : TableScan.of(state, Table.ROLLOUTS, "").filter(rollout -> rollout.model().equals(model));

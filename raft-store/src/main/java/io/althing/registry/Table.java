@@ -59,6 +59,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<VersionRef> FORMER_VERSIONS = audited("former-version", VersionRef.class);
     /** Under {@link Dependents#keys}. */
     public static final Table<VersionRef> DEPENDENTS = audited("dependent", VersionRef.class);
+    public static final Table<Moves> MOVES = audited("moves", Moves.class);
     public static final Table<ServedFeatures> FEATURE_SETS = audited("feature-set", ServedFeatures.class);
     public static final Table<Segment> SEGMENTS = audited("segment", Segment.class);
     public static final Table<StoredFile> FILES = audited("file", StoredFile.class);
@@ -91,7 +92,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
                 GENESIS,
                 GLOBAL_POLICIES, HEARTBEATS, INDEX, INDEX_PROGRESS,
                 JOURNAL_MARKS, LAST_ROLLBACKS, LATEST_ROLLOUTS, LEFTOVERS, LOGGED_MODELS, MEMBERS, MODELS,
-                MODELS_BY_TITLE, MODEL_DETAILS, OPEN_ROLLBACK_VOTES,
+                MODELS_BY_TITLE, MODEL_DETAILS, MOVES, OPEN_ROLLBACK_VOTES,
                 PINNED_GLOBALS, PINNED_POLICIES,
                 POLICY_STATE, QUESTIONS, REGIONS, REGION_POLICIES,
                 REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SEGMENTS, SERVED,
@@ -99,6 +100,14 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
                 TARGETS, TOKENS,
                 VERSIONS, VERSIONS_BY_REQUEST, VERSIONS_BY_RUN, VERSIONS_BY_STAGE, VERSION_DETAILS,
                 VOTES);
+    }
+
+    /** So many of its largest rows take a few megabytes; nobody reads more at once. */
+    public int atOnce() {
+        if (equals(BLOBS)) {
+            return 4;
+        }
+        return equals(VERSION_DETAILS) ? 16 : equals(VERSIONS) ? 64 : 256;
     }
 
     /** No two tables share a name. */

@@ -13,6 +13,7 @@ import io.althing.registry.Bounds;
 import io.althing.registry.BuildTooOld;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.MovedState;
 import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
@@ -161,15 +162,24 @@ public final class Applier {
     }
 
     /**
-     * Applies the records in order, as one atomic batch. Records at or below the applied index are skipped.
+     * Applies the records in order, in atomic batches of a few megabytes. Records at or below the applied index are skipped.
      *
      * @return what became of each record, in order; empty for a skipped one
-     * @throws BuildTooOld if one of them is for newer builds: nothing is written, and nothing can be applied any more
+     * @throws BuildTooOld if one of them is for newer builds: its batch is not written, and nothing can be applied any more
      */
     public List<Optional<Result>> apply(List<LogRecord> records) {
-        var batch = new BatchState(store, states, rows, cache);
         changed.clear();
         var results = new ArrayList<Optional<Result>>(records.size());
+        while (results.size() < records.size()) {
+            results.addAll(batch(records.subList(results.size(), records.size())));
+        }
+        return results;
+    }
+
+    /** Applies as many of the records as fit into one batch. */
+    private List<Optional<Result>> batch(List<LogRecord> records) {
+        var batch = new BatchState(store, states, rows, cache);
+        var results = new ArrayList<Optional<Result>>();
         var passed = new ArrayList<AppliedMark>();
         AppliedMark reached = mark;
         CompactRange grown = edge;
@@ -187,6 +197,9 @@ public final class Applier {
             grown = one.edge;
             reached = new AppliedMark(record.index(), one.chained(reached));
             passed.add(reached);
+            if (batch.isFull()) {
+                break;
+            }
         }
         if (reached.index() > mark.index()) {
             batch.put(KeyLayout.APPLIED, reached.toBytes());
@@ -347,7 +360,7 @@ public final class Applier {
 
     /** The registry's rows in a view of the store. */
     public RegistryState state(KeyValueView view) {
-        return new StoredState(view, rows);
+        return MovedState.of(new StoredState(view, rows));
     }
 
     /** What a query found, and the last log index whose changes it could see. */
@@ -358,7 +371,7 @@ public final class Applier {
         long before = appliedIndex();
         try (KeyValue.Snapshot snapshot = store.snapshot()) {
             long index = begun <= before ? before : appliedIndex(snapshot);
-            return new View<>(query.apply(reads.state(snapshot, index)), index);
+            return new View<>(query.apply(MovedState.of(reads.state(snapshot, index))), index);
         }
     }
 }

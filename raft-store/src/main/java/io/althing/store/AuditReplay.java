@@ -4,6 +4,7 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
 import io.althing.codec.StateCodec;
 import io.althing.registry.Blob;
+import io.althing.registry.MovedState;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sha256;
 import io.althing.registry.StateDelta;
@@ -49,7 +50,7 @@ public final class AuditReplay {
     public void take(byte[] entry) {
         AuditEntryCodec.Entry read = entries.read(entry);
         List<Blob> parts = read.blobs().stream().map(this::blob).toList();
-        StateDelta delta = registry.evolve(state(), read.events(), parts, read.at());
+        StateDelta delta = registry.evolve(new StoredState(values, rows), read.events(), parts, read.at());
         MessageDigest before = Sha256.begin();
         MessageDigest after = Sha256.begin();
         var batch = new WriteSet();
@@ -89,7 +90,7 @@ public final class AuditReplay {
 
     /** The state so far. */
     public RegistryState state() {
-        return new StoredState(values, rows);
+        return MovedState.of(new StoredState(values, rows));
     }
 
     /** The digest of the state so far. */

@@ -16,6 +16,8 @@ import java.util.Set;
  */
 final class BatchState implements RegistryState {
     private static final int MOST_READ = 256;
+    /** Of the rows that were read, and of those that were changed. */
+    private static final int MOST_BYTES = 4 << 20;
 
     private final Overlay overlay;
     private final StoredState stored;
@@ -23,6 +25,8 @@ final class BatchState implements RegistryState {
     private final RowCache cache;
     private final Map<RowCache.Slot, RowCache.Row> pending = new HashMap<>();
     private final Map<RowCache.Slot, RowCache.Row> read = new HashMap<>();
+    private long readBytes;
+    private long changedBytes;
 
     BatchState(KeyValueView base, StateCodec codec, DecodedRows rows, RowCache cache) {
         this.overlay = new Overlay(base);
@@ -42,11 +46,16 @@ final class BatchState implements RegistryState {
         if (changed != null) {
             return changed;
         }
-        if (read.size() == MOST_READ) {
+        if (read.size() == MOST_READ || readBytes > MOST_BYTES) {
             read.clear();
+            readBytes = 0;
         }
-        return read.computeIfAbsent(slot, first -> cache.get(table, key, () -> overlay.get(KeyLayout.row(table, key)),
-                bytes -> StoredState.decoded(codec, table, key, bytes)));
+        return read.computeIfAbsent(slot, _ -> {
+            RowCache.Row found = cache.get(table, key, () -> overlay.get(KeyLayout.row(table, key)),
+                    bytes -> StoredState.decoded(codec, table, key, bytes));
+            readBytes += found.bytes().map(bytes -> bytes.length).orElse(0);
+            return found;
+        });
     }
 
     /** A row's bytes as the next command would find them; empty if there is no row. */
@@ -59,6 +68,16 @@ final class BatchState implements RegistryState {
         return stored.range(table, prefix, after, limit);
     }
 
+    @Override
+    public List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
+        return stored.keys(table, prefix, after, limit);
+    }
+
+    /** Whether it is time to write it. A short log entry can change long rows. */
+    boolean isFull() {
+        return changedBytes >= MOST_BYTES;
+    }
+
     /** The bytes the change is stored as; empty for a deletion. */
     <T> byte[] encoded(StateDelta.Change<T> change) {
         return change.value().map(value -> codec.encode(change.table(), value)).orElseGet(() -> new byte[0]);
@@ -67,6 +86,8 @@ final class BatchState implements RegistryState {
     /** Makes the change visible to what follows. */
     <T> void change(StateDelta.Change<T> change, byte[] key, byte[] value) {
         boolean deleted = change.value().isEmpty();
+        // ranges read a deleted row until the batch is written
+        changedBytes += key.length + (deleted && change.table().audited() ? bytes(change).orElse(value) : value).length;
         pending.put(RowCache.Slot.of(change.table(), change.key()),
                 new RowCache.Row(change.value(), deleted ? Optional.empty() : Optional.of(value)));
         if (deleted) {

@@ -13,8 +13,6 @@ import java.util.List;
  * value's bytes. Reads the whole state.
  */
 public final class ContentDigest {
-    private static final int ROWS_AT_ONCE = 1000;
-
     private ContentDigest() {}
 
     /** The digest of the state in this view. */
@@ -28,7 +26,7 @@ public final class ContentDigest {
     private static void add(KeyValueView view, Table<?> table, MessageDigest digest) {
         byte[] from = KeyLayout.rows(table, "");
         byte[] end = KeyValue.endOfPrefix(from);
-        List<KeyValue.Entry> rows = view.range(from, end, ROWS_AT_ONCE);
+        List<KeyValue.Entry> rows = view.range(from, end, table.atOnce());
         while (!rows.isEmpty()) {
             for (KeyValue.Entry row : rows) {
                 digest.update(ByteBuffer.allocate(2 * Integer.BYTES).putInt(row.key().length)
@@ -37,7 +35,7 @@ public final class ContentDigest {
                 digest.update(row.value());
             }
             byte[] last = rows.getLast().key();
-            rows = view.range(java.util.Arrays.copyOf(last, last.length + 1), end, ROWS_AT_ONCE);
+            rows = view.range(java.util.Arrays.copyOf(last, last.length + 1), end, table.atOnce());
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public final class EarlierState {
     private static final Map<String, Table<?>> TABLES = Table.all().stream()
             .collect(Collectors.toMap(Table::name, Function.identity()));
-    private static final int ROWS_AT_ONCE = 256;
+    private static final int ROWS_AT_ONCE = 32;
     private static final byte[] FIRST_ROW = {'s'};
 
     private EarlierState() {}

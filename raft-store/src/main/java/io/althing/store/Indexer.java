@@ -39,7 +39,7 @@ final class Indexer {
     }
 
     private void keep(List<Change<?>> changes) {
-        if (!part.complete(before)) {
+        if (!part.built(before)) {
             catchUp();
         }
         for (Change<?> change : changes) {

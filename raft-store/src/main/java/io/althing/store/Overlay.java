@@ -37,7 +37,7 @@ public final class Overlay implements KeyValueView {
     @Override
     public List<KeyValue.Entry> range(byte[] fromInclusive, byte[] toExclusive, int limit) {
         NavigableMap<byte[], Optional<byte[]>> changes = KeyOrder.slice(pending, fromInclusive, toExclusive);
-        return merge(changes, base.range(fromInclusive, toExclusive, withHidden(changes, limit)), limit);
+        return merge(changes, undeleted(fromInclusive, toExclusive, limit), limit);
     }
 
     /** The last change of each key, in key order: the same bytes for the same changes on every replica. */
@@ -48,9 +48,20 @@ public final class Overlay implements KeyValueView {
         return batch;
     }
 
-    private static int withHidden(NavigableMap<byte[], Optional<byte[]>> changes, int limit) {
-        long deletes = changes.values().stream().filter(Optional::isEmpty).count();
-        return (int) Math.min(Integer.MAX_VALUE, limit + deletes);
+    /** Reads no more entries at once than were asked for, however many are deleted. */
+    private List<KeyValue.Entry> undeleted(byte[] fromInclusive, byte[] toExclusive, int limit) {
+        List<KeyValue.Entry> found = new ArrayList<>();
+        byte[] from = fromInclusive;
+        while (found.size() < limit) {
+            int wanted = limit - found.size();
+            List<KeyValue.Entry> read = base.range(from, toExclusive, wanted);
+            read.stream().filter(entry -> !Optional.empty().equals(pending.get(entry.key()))).forEach(found::add);
+            if (read.size() < wanted) {
+                break;
+            }
+            from = Arrays.copyOf(read.getLast().key(), read.getLast().key().length + 1);
+        }
+        return found;
     }
 
     private static List<KeyValue.Entry> merge(NavigableMap<byte[], Optional<byte[]>> changes,

@@ -34,7 +34,7 @@ final class ReadCache {
         ROW, ROWS, KEYS
     }
 
-    private record Query(Kind kind, String table, String key, Optional<String> after, int limit) {}
+    private record Query(Kind kind, Table<?> table, String key, Optional<String> after, int limit) {}
 
     private record Result(long changedAt, Object value) {}
 
@@ -62,13 +62,13 @@ final class ReadCache {
         return new RegistryState() {
             @Override
             public <T> Optional<T> get(Table<T> table, String key) {
-                return read(new Query(Kind.ROW, table.name(), key, Optional.empty(), 1), snapshot, index,
+                return read(new Query(Kind.ROW, table, key, Optional.empty(), 1), snapshot, index,
                         state -> state.get(table, key));
             }
 
             @Override
             public <T> List<Row<T>> range(Table<T> table, String prefix, Optional<String> after, int limit) {
-                return read(new Query(Kind.ROWS, table.name(), prefix, after, limit), snapshot, index,
+                return read(new Query(Kind.ROWS, table, prefix, after, limit), snapshot, index,
                         state -> state.range(table, prefix, after, limit));
             }
 
@@ -89,7 +89,7 @@ final class ReadCache {
 
             @Override
             public List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
-                return read(new Query(Kind.KEYS, table.name(), prefix, after, limit), snapshot, index,
+                return read(new Query(Kind.KEYS, table, prefix, after, limit), snapshot, index,
                         state -> state.keys(table, prefix, after, limit));
             }
         };
@@ -99,8 +99,8 @@ final class ReadCache {
     @SuppressWarnings("unchecked")
     private <R> R read(Query query, KeyValueView view, long index, Function<RegistryState, R> load) {
         long changed = query.kind() == Kind.ROW || query.key().indexOf('/') >= 0
-                ? groupChangedAt.get(stamp(query.table(), query.key()))
-                : changedAt.getOrDefault(query.table(), 0L);
+                ? groupChangedAt.get(stamp(query.table().name(), query.key()))
+                : changedAt.getOrDefault(query.table().name(), 0L);
         Result known = changed <= index ? results.get(query) : null;
         if (known != null && known.changedAt() == changed) {
             return (R) known.value();
@@ -108,7 +108,7 @@ final class ReadCache {
         var stored = new StoredState(view, rows);
         R value = load.apply(stored);
         long size = OVERHEAD + query.key().length() + query.after().orElse("").length() + stored.bytesRead();
-        boolean scan = query.kind() == Kind.ROWS && StoredState.scans(query.limit());
+        boolean scan = query.kind() == Kind.ROWS && StoredState.scans(query.table(), query.limit());
         if (changed <= index && !scan) {
             results.offer(query, size, () -> new Result(changed, value));
         }

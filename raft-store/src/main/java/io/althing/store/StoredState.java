@@ -15,9 +15,6 @@ import java.util.stream.Stream;
 
 /** The registry's rows as they lie in a key-value view. */
 final class StoredState implements RegistryState {
-    /** A page of so many rows is taken for a part of a scan, which would push all other rows out of the memory. */
-    private static final int SCAN = 256;
-
     private final KeyValueView view;
     private final DecodedRows rows;
     private long bytesRead;
@@ -42,17 +39,28 @@ final class StoredState implements RegistryState {
             String key = KeyLayout.keyOf(table, entry.key());
             bytesRead += key.length() + entry.value().length;
             found.add(new Row<>(key,
-                    scans(limit) ? rows.once(table, key, entry.value()) : rows.decoded(table, key, entry.value())));
+                    scans(table, limit) ? rows.once(table, key, entry.value()) : rows.decoded(table, key, entry.value())));
         }
         return Collections.unmodifiableList(found);
     }
 
     @Override
     public List<String> keys(Table<?> table, String prefix, Optional<String> after, int limit) {
+        return keys(table, (last, most) -> entries(table, prefix, last, most), after, limit);
+    }
+
+    /** The store gives keys only with their values, so few are read at once. */
+    private List<String> keys(Table<?> table, BiFunction<Optional<String>, Integer, List<KeyValue.Entry>> read,
+            Optional<String> after, int limit) {
         List<String> found = new ArrayList<>();
-        for (KeyValue.Entry entry : entries(table, prefix, after, limit)) {
-            found.add(KeyLayout.keyOf(table, entry.key()));
-            bytesRead += found.getLast().length();
+        int asked = 0;
+        while (found.size() == asked && asked < limit) {
+            int more = Math.min(limit - asked, table.atOnce());
+            for (KeyValue.Entry entry : read.apply(asked == 0 ? after : Optional.of(found.getLast()), more)) {
+                found.add(KeyLayout.keyOf(table, entry.key()));
+                bytesRead += found.getLast().length();
+            }
+            asked += more;
         }
         return Collections.unmodifiableList(found);
     }
@@ -64,18 +72,22 @@ final class StoredState implements RegistryState {
 
     /** Like {@link #scan}, from a key up to before another. */
     <T> Stream<Row<T>> between(Table<T> table, String from, String until, Hint hint) {
-        return scan(table, (last, limit) -> view.range(KeyLayout.row(table, last.map(key -> key + '\0').orElse(from)),
-                KeyLayout.row(table, until), limit), Optional.empty(), hint);
+        return scan(table, reader(table, from, until), Optional.empty(), hint);
     }
 
     List<String> keysBetween(Table<?> table, String from, String until, int limit) {
-        return view.range(KeyLayout.row(table, from), KeyLayout.row(table, until), limit).stream()
-                .map(entry -> KeyLayout.keyOf(table, entry.key())).toList();
+        return keys(table, reader(table, from, until), Optional.empty(), limit);
+    }
+
+    private BiFunction<Optional<String>, Integer, List<KeyValue.Entry>> reader(Table<?> table, String from,
+            String until) {
+        return (last, limit) -> view.range(KeyLayout.row(table, last.map(key -> key + '\0').orElse(from)),
+                KeyLayout.row(table, until), limit);
     }
 
     private <T> Stream<Row<T>> scan(Table<T> table, BiFunction<Optional<String>, Integer, List<KeyValue.Entry>> read,
             Optional<String> after, Hint hint) {
-        return TableScan.pages(read, entry -> KeyLayout.keyOf(table, entry.key()), after)
+        return TableScan.pages(table, read, entry -> KeyLayout.keyOf(table, entry.key()), after)
                 .mapMulti((entry, found) -> {
                     String key = KeyLayout.keyOf(table, entry.key());
                     if (hint.mayMatch(key, new String(entry.value(), StandardCharsets.UTF_8))) {
@@ -90,8 +102,9 @@ final class StoredState implements RegistryState {
                 limit);
     }
 
-    static boolean scans(int limit) {
-        return limit >= SCAN && limit < Integer.MAX_VALUE;
+    /** Whether so many rows are taken for a part of a scan, which would push all other rows out of the memory. */
+    static boolean scans(Table<?> table, int limit) {
+        return limit >= table.atOnce() && limit < Integer.MAX_VALUE;
     }
 
     /** The encoded size of all results so far, if one thread has read them. */

@@ -16,6 +16,7 @@ import io.althing.registry.rules.GovernedAlias;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** An upgraded cluster in which every command of the catalog is given. */
 final class CatalogStory {
@@ -39,7 +40,10 @@ final class CatalogStory {
         town.does(OPERATOR, new CatalogCommand.RenameVersion(Town.DIGITS, Town.V2, new VersionId("2")));
         town.does(OPERATOR, new CatalogCommand.DeleteVersion(Town.DIGITS, Town.V3, "wrong data"));
         town.does(OPERATOR, new CatalogCommand.RenameModel(model, new ModelName("churn"), Optional.empty()));
+        town.does(OPERATOR, new CatalogCommand.EditModel(new ModelName("churn"), Optional.empty(), Optional.empty(),
+                IntStream.range(0, 256).mapToObj(i -> new TagText("k" + i, "")).toList(), List.of()));
         town.does(OPERATOR, new CatalogCommand.DeleteModel(new ModelName("churn"), "a trial"));
+        town.does(Town.CONTROLLER, new CatalogCommand.TidyCatalog());
         town.does(OPERATOR, new CatalogCommand.PutFile("team/MLmodel", Sha256.of("bytes"), 5));
         town.does(OPERATOR, new CatalogCommand.DeleteFiles("team"));
         town.does(Town.ADMIN, new CatalogCommand.PutWebhook(new Subscription("1", "ci", "", "https://ci.example/hook",

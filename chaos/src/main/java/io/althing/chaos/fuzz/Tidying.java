@@ -70,6 +70,7 @@ final class Tidying {
             case 19 -> new CatalogCommand.Backdate(model, Optional.of(version), Instant.EPOCH, Instant.EPOCH);
             case 20, 21 -> new CatalogCommand.AddVersion(model, Optional.empty(), "", some.artifacts(), some.ioSchema(),
                     lineage(some), some.metrics(), Origin.NONE, List.of());
+            case 22 -> new CatalogCommand.TidyCatalog();
             default -> new CatalogCommand.DeleteVersion(model, version, "unused");
         };
     }

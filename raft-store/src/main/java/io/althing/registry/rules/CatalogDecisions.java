@@ -40,6 +40,7 @@ final class CatalogDecisions {
             case CatalogCommand.EditModel c -> withModel(context, c.model(), model -> edit(context, c));
             case CatalogCommand.RenameModel c -> withModel(context, c.model(), model -> Removals.rename(context, c));
             case CatalogCommand.DeleteModel c -> withModel(context, c.model(), model -> Removals.delete(context, c));
+            case CatalogCommand.TidyCatalog _ -> Removals.tidy(context);
             case CatalogCommand.AddVersion c -> withModel(context, c.model(), model -> add(context, c));
             case CatalogCommand.EditVersion c ->
                 withVersion(context, c.model(), c.version(), version -> edit(context, c, version));
@@ -241,9 +242,9 @@ final class CatalogDecisions {
     /** The other registry's clock may be ahead. */
     private static Outcome backdate(DecisionContext context, CatalogCommand.Backdate command) {
         Instant now = context.at().time();
-        Outcome accepted = DecisionContext.accept(new Event.Backdated(command.model(), command.version(),
+        Outcome accepted = DecisionContext.accept(Backdating.enclosing(context, new Event.Backdated(command.model(), command.version(),
                 Collections.min(List.of(command.createdAt(), now)),
-                Collections.min(List.of(command.updatedAt(), now))));
+                Collections.min(List.of(command.updatedAt(), now)))));
         return command.version().map(version -> withVersion(context, command.model(), version, details -> accepted))
                 .orElse(accepted);
     }

@@ -41,6 +41,7 @@ final class CatalogEvolution {
     }
 
     static void created(Draft draft, ModelName model, Instant at) {
+        draft.mover().arrive(model);
         if (FeatureLevel.agreed(draft) >= FeatureLevel.CATALOG) {
             draft.put(Table.MODEL_DETAILS, model.value(),
                     new ModelDetails(model, Optional.empty(), lastNumber(draft, model), at, 0));
@@ -82,28 +83,21 @@ final class CatalogEvolution {
 
     static void renamed(Draft draft, Event.ModelRenamed event, Applied at) {
         ModelName to = event.to();
-        String prefix = event.model() + "/";
-        List<Tag> tags = draft.all(Table.TAGS, prefix);
-        List<Alias> aliases = draft.all(Table.ALIASES, prefix);
-        List<VersionDetails> versions = draft.all(Table.VERSION_DETAILS, prefix);
         draft.get(Table.MODELS, event.model().value()).ifPresent(old -> draft.put(Table.MODELS, to.value(),
                 new Model(to, old.description(), old.owner(), old.createdAt(), at.index())));
         draft.put(Table.MODEL_DETAILS, to.value(),
                 new ModelDetails(to, Optional.empty(), lastNumber(draft, event.model()), at.time(), 0));
         draft.put(Table.MODELS_BY_TITLE, to.value(), new ModelDetails.Ref(to));
-        tags.forEach(tag -> draft.put(Table.TAGS, Table.key(to, tag.key()),
-                new Tag(to, tag.key(), tag.value(), at.index())));
-        aliases.forEach(alias -> draft.put(Table.ALIASES, Table.key(to, alias.name()),
-                new Alias(to, alias.name(), alias.version(), at.index())));
-        versions.forEach(old -> copy(draft, old, old.named(to, old.version(), at), at));
-        deleted(draft, event.model());
+        left(draft, event.model(), Optional.of(to), at);
     }
 
-    static void deleted(Draft draft, ModelName model) {
-        String prefix = model + "/";
-        draft.all(Table.TAGS, prefix).forEach(tag -> draft.delete(Table.TAGS, Table.key(model, tag.key())));
-        draft.all(Table.ALIASES, prefix).forEach(alias -> draft.delete(Table.ALIASES, Table.key(model, alias.name())));
-        draft.all(Table.VERSION_DETAILS, prefix).forEach(version -> remove(draft, version));
+    /** @param to the model's new name; empty if it is deleted */
+    static void left(Draft draft, ModelName model, Optional<ModelName> to, Applied at) {
+        if (FeatureLevel.agreed(draft) >= FeatureLevel.SAFE_DEFAULTS) {
+            draft.mover().leave(model, to, at, Removals.hadRollout(draft, model));
+        } else {
+            leftInOneEntry(draft, model, to, at);
+        }
         draft.delete(Table.MODELS, model.value());
         draft.get(Table.MODEL_DETAILS, model.value())
                 .ifPresent(old -> draft.delete(Table.MODELS_BY_TITLE, old.called()));
@@ -112,7 +106,23 @@ final class CatalogEvolution {
         }
     }
 
-    /** Searches rely on a model's times to enclose the creation of its versions. */
+    private static void leftInOneEntry(Draft draft, ModelName model, Optional<ModelName> name, Applied at) {
+        List<Tag> tags = draft.all(Table.TAGS, model + "/");
+        List<Alias> aliases = draft.all(Table.ALIASES, model + "/");
+        List<VersionDetails> versions = draft.all(Table.VERSION_DETAILS, model + "/");
+        name.ifPresent(to -> {
+            tags.forEach(tag -> draft.put(Table.TAGS, Table.key(to, tag.key()),
+                    new Tag(to, tag.key(), tag.value(), at.index())));
+            aliases.forEach(alias -> draft.put(Table.ALIASES, Table.key(to, alias.name()),
+                    new Alias(to, alias.name(), alias.version(), at.index())));
+            versions.forEach(old -> copy(draft, old, old.named(to, old.version(), at), at));
+        });
+        tags.forEach(tag -> draft.delete(Table.TAGS, Table.key(model, tag.key())));
+        aliases.forEach(alias -> draft.delete(Table.ALIASES, Table.key(model, alias.name())));
+        versions.forEach(version -> remove(draft, version));
+    }
+
+    /** See {@link Backdating}. */
     static void backdated(Draft draft, Event.Backdated event) {
         ModelName model = event.model();
         var times = new TreeSet<>(List.of(event.createdAt(), event.updatedAt()));
@@ -121,8 +131,12 @@ final class CatalogEvolution {
             draft.update(Table.VERSION_DETAILS, key, old -> old.dated(event.createdAt(), event.updatedAt()));
             draft.get(Table.MODELS, model.value()).map(Model::createdAt).ifPresent(times::add);
             draft.get(Table.MODEL_DETAILS, model.value()).map(ModelDetails::updatedAt).ifPresent(times::add);
-        }, () -> TableScan.of(draft, Table.VERSION_DETAILS, model + "/").map(VersionDetails::createdAt)
-                .forEach(times::add));
+        }, () -> {
+            if (FeatureLevel.agreed(draft) < FeatureLevel.SAFE_DEFAULTS) {
+                TableScan.of(draft, Table.VERSION_DETAILS, model + "/").map(VersionDetails::createdAt)
+                        .forEach(times::add);
+            }
+        });
         draft.update(Table.MODELS, model.value(),
                 old -> new Model(model, old.description(), old.owner(), times.first(), old.revision()));
         draft.update(Table.MODEL_DETAILS, model.value(),

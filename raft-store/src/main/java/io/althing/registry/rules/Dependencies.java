@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Actor;
 import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Dependency;
@@ -12,6 +13,7 @@ import io.althing.registry.Outcome;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -51,6 +53,18 @@ public final class Dependencies {
                         : base(state, model, base).map(full -> "is a micro-version itself; name " + full
                                 + " as the base and " + base + " as the parent"))
                         .map(why -> DecisionContext.invalid("lineage.base", base, why)));
+    }
+
+    /** A component cannot be deleted or renamed, so only those who may change its model can name it. */
+    static Optional<Outcome> foreign(DecisionContext context, Lineage lineage) {
+        Actor actor = context.actor();
+        return actor.limits().filter(_ -> context.follows(FeatureLevel.SAFE_DEFAULTS))
+                .flatMap(limits -> lineage.allComponents().stream()
+                        .filter(component -> !limits.include(component.ref().model())).findFirst())
+                .map(component -> DecisionContext.refuse(new Rejection.NotPermitted(actor.id(),
+                        context.proposal().command().getClass().getSimpleName(),
+                        "the component " + component + " could no longer be deleted, and the token of '" + actor.id()
+                                + "' is not for " + component.ref().model() + "; use a token for both models")));
     }
 
     /** The base of a micro-version. */

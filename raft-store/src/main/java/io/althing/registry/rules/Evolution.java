@@ -70,7 +70,8 @@ final class Evolution {
             case Event.ModelTitled e -> CatalogEvolution.titled(draft, e);
             case Event.ModelEdited e -> CatalogEvolution.edited(draft, e, at);
             case Event.ModelRenamed e -> CatalogEvolution.renamed(draft, e, at);
-            case Event.ModelDeleted e -> CatalogEvolution.deleted(draft, e.model());
+            case Event.ModelDeleted e -> CatalogEvolution.left(draft, e.model(), Optional.empty(), at);
+            case Event.CatalogTidied _ -> draft.mover().step();
             case Event.OriginRecorded e -> CatalogEvolution.originRecorded(draft, e);
             case Event.VersionDescribed e -> CatalogEvolution.described(draft, e, at);
             case Event.VersionTagged e -> CatalogEvolution.tagged(draft, e, at);

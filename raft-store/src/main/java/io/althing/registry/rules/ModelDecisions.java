@@ -147,6 +147,7 @@ final class ModelDecisions {
         return lineage.parent()
                 .filter(parent -> context.state().get(Table.VERSIONS, Table.key(model, parent)).isEmpty())
                 .map(parent -> DecisionContext.invalid("lineage.parent", parent, "no such version of this model"))
+                .or(() -> Dependencies.foreign(context, lineage))
                 .or(() -> Dependencies.unfit(context.state(), model, lineage));
     }
 

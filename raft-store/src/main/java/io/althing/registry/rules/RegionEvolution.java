@@ -10,6 +10,7 @@ import io.althing.registry.Region;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import io.althing.registry.Weight;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** What the events of regions that come and go change. */
 final class RegionEvolution {
     private static final int MOST_VERSIONS = 10_000;
+    private static final long MOST_WEIGHT = 16 << 20;
 
     private RegionEvolution() {}
 
@@ -70,7 +72,8 @@ final class RegionEvolution {
                 ? TableScan.of(draft, Table.VERSIONS, "").filter(held)
                 : Stream.concat(Index.Versions.HELD_BUT_NOT_READY.of(draft, ""),
                         Index.Versions.WITH_FILES.of(draft, "").filter(ModelVersion::ready)).filter(held)
-                        .limit(MOST_VERSIONS);
+                        .limit(MOST_VERSIONS).takeWhile(Weight.upTo(
+                                FeatureLevel.agreed(draft) < FeatureLevel.SAFE_DEFAULTS ? Long.MAX_VALUE : MOST_WEIGHT));
         versions.toList()
                 .forEach(v -> draft.put(
                         Table.VERSIONS, Table.key(v.model(), v.version()),

@@ -4,6 +4,7 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.Conflict;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
+import io.althing.registry.Index;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
@@ -37,13 +38,13 @@ public final class Regions {
         if (missed.isEmpty() || FeatureLevel.agreed(state) < FeatureLevel.ABSENCES) {
             return missed;
         }
-        Map<String, Rollout> tried = tried(state, region);
-        return missed.stream().flatMap(conflict -> behind(state, region, conflict.model(), tried).stream()).toList();
+        return missed.stream().map(Conflict::model)
+                .flatMap(model -> behind(state, region, model, tried(state, region, model)).stream()).toList();
     }
 
-    /** The region's newest rollout of each version, by model and version. This reads every rollout. */
-    private static Map<String, Rollout> tried(RegistryState state, Region region) {
-        return state.all(Table.ROLLOUTS, "").stream().filter(r -> r.scope().contains(region))
+    /** The region's newest rollout of each version, by model and version. */
+    private static Map<String, Rollout> tried(RegistryState state, Region region, ModelName model) {
+        return Index.rollouts(state, model).filter(r -> r.scope().contains(region))
                 .collect(Collectors.toMap(r -> Table.key(r.model(), r.version()), r -> r,
                         BinaryOperator.maxBy(Comparator.comparingLong(Rollout::revision))));
     }

@@ -9,6 +9,7 @@ import io.althing.registry.Command;
 import io.althing.registry.CommandRules;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.MovedState;
 import io.althing.registry.Outcome;
 import io.althing.registry.Proposal;
 import io.althing.registry.RecordActivity;
@@ -88,7 +89,7 @@ public final class Registry {
      * @param deadlines so many are settled; with 0 the first that is due is given up
      */
     public Decision tick(RegistryState state, Proposal proposal, Applied at, int deadlines) {
-        var context = new DecisionContext(state, proposal, at, signatures);
+        var context = new DecisionContext(MovedState.of(state), proposal, at, signatures);
         return proposal.command() instanceof Command.Tick tick
                 ? evolved(state, proposal, at,
                         completed(context, ClusterDecisions.tick(context, tick, deadlines)))
@@ -96,7 +97,8 @@ public final class Registry {
     }
 
     /** Says whether the proposal holds and what happens if so. */
-    public Outcome decide(RegistryState state, Proposal proposal, Applied at) {
+    public Outcome decide(RegistryState stored, Proposal proposal, Applied at) {
+        RegistryState state = MovedState.of(stored);
         Command command = proposal.command();
         Optional<Rejection> forbidden = Bounds.refusal(proposal, FeatureLevel.agreed(state))
                 .or(() -> CommandRules.forbidden(proposal.actor(), command));
@@ -113,7 +115,7 @@ public final class Registry {
             return DecisionContext.refuse(early.get());
         }
         var context = new DecisionContext(state, proposal, at, signatures);
-        return completed(context, dispatch(context, command));
+        return completed(context, Quotas.after(context, dispatch(context, command)));
     }
 
     /** What would become of a request without a signature. Nothing is changed. */

@@ -9,6 +9,7 @@ import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Freeze;
 import io.althing.registry.ModelName;
+import io.althing.registry.Moves;
 import io.althing.registry.Outcome;
 import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
@@ -17,6 +18,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import io.althing.registry.Tag;
 import io.althing.registry.VersionId;
 import java.util.ArrayList;
@@ -26,8 +28,8 @@ import java.util.stream.Stream;
 
 /** Deleting and renaming. Both take a name away, so neither is allowed while a region may need what it names. */
 public final class Removals {
-    /** One log entry moves or deletes a whole model, and a rollback behind it in the log waits meanwhile. */
-    public static final int MOST_VERSIONS = 5000;
+    /** Below {@link FeatureLevel#SAFE_DEFAULTS}, one log entry moves or deletes a whole model. */
+    private static final int MOST_VERSIONS = 5000;
 
     private Removals() {}
 
@@ -51,7 +53,7 @@ public final class Removals {
         return state.get(Table.VERSIONS, Table.key(command.model(), command.version()))
                 .filter(version -> version.quarantine().isPresent())
                 .flatMap(version -> Segment.of(state, command.model()).stream()
-                        .flatMap(segment -> state.all(Table.VERSIONS, segment.servedBy() + "/").stream())
+                        .flatMap(segment -> TableScan.of(state, Table.VERSIONS, segment.servedBy() + "/"))
                         .filter(copy -> copy.quarantine().isEmpty() && Segments.sameFiles(version, copy)).findFirst())
                 .map(copy -> DecisionContext.notNow("in-use", command.model() + " " + command.version()
                         + " cannot be deleted: its quarantine also holds for " + copy.model() + " " + copy.version()
@@ -66,6 +68,12 @@ public final class Removals {
         return refusal(context, command.model(), command.version(), "renamed")
                 .or(() -> ModelDecisions.taken(context, command.model(), command.to()))
                 .orElseGet(() -> DecisionContext.accept(events));
+    }
+
+    static Outcome tidy(DecisionContext context) {
+        return Moves.pending(context.state()).isEmpty()
+                ? DecisionContext.notNow("nothing-changed", "no rows of renamed or deleted models are left")
+                : DecisionContext.accept(new Event.CatalogTidied());
     }
 
     private static List<AliasName> aliases(RegistryState state, ModelName model, VersionId version) {
@@ -153,9 +161,10 @@ public final class Removals {
                 .map(why -> DecisionContext.notNow("in-use", model + " cannot be " + act + ": " + why)))
                 .or(() -> needsAdmin(context, model, act))
                 .or(() -> frozen(context, model, act))
-                .or(() -> Optional.of(context.state().range(Table.VERSION_DETAILS, model + "/", Optional.empty(),
-                        MOST_VERSIONS + 1)).filter(rows -> rows.size() > MOST_VERSIONS)
-                        .map(rows -> DecisionContext.notNow("too-many-versions", model + " cannot be " + act
+                .or(() -> Optional.of(context.state()).filter(_ -> !context.follows(FeatureLevel.SAFE_DEFAULTS))
+                        .filter(state -> state.keys(Table.VERSIONS, model + "/", Optional.empty(), MOST_VERSIONS + 1)
+                                .size() > MOST_VERSIONS)
+                        .map(_ -> DecisionContext.notNow("too-many-versions", model + " cannot be " + act
                                 + " with more than " + MOST_VERSIONS + " versions; delete versions first")));
     }
 

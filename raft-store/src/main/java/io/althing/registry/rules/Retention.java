@@ -91,7 +91,7 @@ public final class Retention {
 
     /** Versions with files, among them so many of the newest. */
     private static Stream<ModelVersion> newest(RegistryState state, ModelName model, int count) {
-        if (!Index.complete(state)) {
+        if (!Index.covers(state, model + "/")) {
             return withFiles(state, model);
         }
         List<ModelVersion> found = new ArrayList<>();

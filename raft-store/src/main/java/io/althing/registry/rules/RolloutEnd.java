@@ -14,6 +14,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.TableScan;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,7 +89,7 @@ public final class RolloutEnd {
 
     /** The region whose failed analysis opened one of the rollout's votes, if no vote has had a result since. */
     static Optional<Region> failedIn(RegistryState state, Rollout rollout) {
-        return state.all(Table.ROLLBACK_VOTES, "").stream().filter(vote -> vote.rollout().equals(rollout.id()))
+        return TableScan.of(state, Table.ROLLBACK_VOTES, "").filter(vote -> vote.rollout().equals(rollout.id()))
                 .sorted(Comparator.comparingLong(RollbackVote::revision).reversed())
                 .takeWhile(vote -> vote.result() == RollbackVote.Result.UNDECIDED)
                 .filter(vote -> vote.checkCounts().isPresent()).findFirst().flatMap(RollbackVote::opener);

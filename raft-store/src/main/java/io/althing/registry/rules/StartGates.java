@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.BasisPoints;
 import io.althing.registry.FeatureLevel;
+import io.althing.registry.Index;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
@@ -203,8 +204,8 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
 
     /** Whether the region's analysis found harm after it last confirmed the version. Lifting the quarantine does not bring that back there. */
     private static boolean failedSince(RegistryState state, Served served) {
-        return FeatureLevel.agreed(state) >= FeatureLevel.REACH && state.all(Table.ROLLOUTS, "").stream()
-                .filter(r -> r.model().equals(served.model()) && r.version().equals(served.version()))
+        return FeatureLevel.agreed(state) >= FeatureLevel.REACH && Index.rollouts(state, served.model())
+                .filter(r -> r.version().equals(served.version()))
                 .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), served.region())).stream())
                 .anyMatch(part -> part.revision() > served.lastIndex() && LateVerdict.heard(state, part));
     }
