@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One page of a search. It is full unless it is the last.
+ * One page of a search. It ends early if its items are large.
  *
  * @param next the position after which the next page begins; it stays valid while rows come and go
  */

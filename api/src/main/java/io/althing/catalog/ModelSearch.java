@@ -52,8 +52,7 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
         var selection = new Selection<Model>(order, after, size);
         candidates(state, selection, model -> selection.offer(position(model),
                 () -> Optional.of(model).filter(row -> matches(state, row))));
-        Found<Model> found = selection.page();
-        return new Found<>(found.items().stream().map(model -> ModelEntry.of(state, model)).toList(), found.next());
+        return selection.page(model -> ModelEntry.of(state, model));
     }
 
     /** May name a model twice. */

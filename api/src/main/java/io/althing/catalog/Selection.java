@@ -3,6 +3,7 @@ package io.althing.catalog;
 import io.althing.registry.Index;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.Weight;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -27,9 +29,11 @@ final class Selection<T> {
 
     private final Order order;
     private final Optional<String> after;
-    private final int size;
     private final Comparator<String> direction;
     private final TreeMap<String, T> first;
+    /** It shrinks if the items are heavy. */
+    private int size;
+    private long weight;
 
     Selection(Order order, Optional<String> after, int size) {
         if (size < 1 || after.filter(position -> !order.gave(position)).isPresent()) {
@@ -47,9 +51,11 @@ final class Selection<T> {
         if (!wants(position, position)) {
             return;
         }
-        match.get().ifPresent(item -> first.put(position, item));
-        if (first.size() > size + 1) {
-            first.pollLastEntry();
+        match.get().filter(item -> first.putIfAbsent(position, item) == null)
+                .ifPresent(item -> weight += Weight.of(item));
+        while (first.size() > size + 1 || (weight > 2 * Weight.PAGE && first.size() > 2)) {
+            weight -= Weight.of(first.pollLastEntry().getValue());
+            size = first.size() - 1;
         }
     }
 
@@ -133,9 +139,12 @@ final class Selection<T> {
                 wanted(list.apply(order.equals(Order.NEWEST_FIRST) ? newest(period) : Long.MAX_VALUE), period), each);
     }
 
-    Found<T> page() {
-        return new Found<>(first.values().stream().limit(size).toList(),
-                full() ? Optional.of(order.mark() + first.lowerKey(first.lastKey())) : Optional.empty());
+    /** @param complete makes the page's item, which may be much heavier */
+    <W> Found<W> page(Function<T, W> complete) {
+        List<W> items = first.values().stream().limit(size).map(complete).takeWhile(Weight.upTo(Weight.PAGE)).toList();
+        return new Found<>(items, items.size() < first.size()
+                ? first.keySet().stream().skip(items.size() - 1).findFirst().map(last -> order.mark() + last)
+                : Optional.empty());
     }
 
     /** Sorts as times do. */

@@ -1,6 +1,7 @@
 package io.althing.catalog;
 
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -11,6 +12,8 @@ final class ValueSketch {
     private static final ValueSketch NONE = new ValueSketch(Map.of());
     /** No number's bits have all of these. Alone, they stand for a value of which nothing is known. */
     private static final int TEXT = Float.floatToIntBits(Float.NaN);
+
+    private static final int SHORT_NAME = 32;
 
     private final String[] names;
     private final int[] codes;
@@ -71,7 +74,11 @@ final class ValueSketch {
         return -1;
     }
 
+    /** Short names repeat among versions, and share their memory. */
     int bytes() {
-        return names.length == 0 ? 0 : 64 + 8 * names.length;
+        return names.length == 0
+                ? 0
+                : 64 + Arrays.stream(names).mapToInt(name -> name.length() <= SHORT_NAME ? 8 : 64 + name.length())
+                        .sum();
     }
 }

@@ -71,8 +71,7 @@ public record VersionSearch(Optional<ModelName> model, Optional<String> name, Li
                                 && (stages.isEmpty() || stages.contains(entries.of(row).stages().overall()))));
             }
         });
-        Found<ModelVersion> found = selection.page();
-        return new Found<>(found.items().stream().map(entries::of).toList(), found.next());
+        return selection.page(entries::of);
     }
 
     /** May name a version twice. */

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
 import io.althing.audit.json.Json;
+import io.althing.catalog.Found;
 import io.althing.catalog.VersionEntries;
+import io.althing.catalog.VersionEntry;
 import io.althing.catalog.VersionSearch;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
@@ -191,9 +193,10 @@ public final class ConsoleResource implements Resource {
         return new Draft<>("versions", model + " " + String.join(" and ", names), "models",
                 (state, layout) -> VersionsPage.of(state, model, names, layout), page -> {
                     try {
-                        List<VersionId> newest = newest(model);
-                        return page.told(newest.stream().limit(NEWEST).map(VersionId::value).toList(),
-                                newest.size() > NEWEST, log, api.store());
+                        Found<VersionEntry> newest = newest(model);
+                        return page.told(
+                                newest.items().stream().map(entry -> entry.version().version().value()).toList(),
+                                newest.next().isPresent(), log, api.store());
                     } catch (ColdStoreFault away) {
                         return page.withoutLog(String.valueOf(away.getMessage()));
                     }
@@ -285,24 +288,25 @@ public final class ConsoleResource implements Resource {
                             api.clock().instant())
                     .with(rates.of(page.model(), api.clock().instant())).with(new Renames(log));
         } catch (ColdStoreFault away) {
-            return versions(page, List.of()).withoutLog(String.valueOf(away.getMessage()));
+            return versions(page, new Found<>(List.of(), Optional.empty()))
+                    .withoutLog(String.valueOf(away.getMessage()));
         }
     }
 
-    private List<VersionId> newest(ModelName model) {
-        return read(state -> VersionSearch.of(Optional.of(model)).page(state, Optional.empty(), NEWEST + 1))
-                .items().stream().map(entry -> entry.version().version()).toList();
+    private Found<VersionEntry> newest(ModelName model) {
+        return read(state -> VersionSearch.of(Optional.of(model)).page(state, Optional.empty(), NEWEST));
     }
 
     /** The page with these versions and those that may have to be rolled back. */
-    private ModelPage versions(ModelPage page, List<VersionId> names) {
+    private ModelPage versions(ModelPage page, Found<VersionEntry> newest) {
         ModelName model = page.model().name();
         return api.store().read(new Consistency.Local(), state -> page.with(state,
-                Stream.concat(names.stream().limit(NEWEST), page.recall().versions()).distinct()
+                Stream.concat(newest.items().stream().map(entry -> entry.version().version()), page.recall().versions())
+                        .distinct()
                         .flatMap(name -> state.get(Table.VERSIONS, Table.key(model, name)).stream())
                         .sorted(Comparator.comparing(ModelVersion::createdAt).reversed())
                         .map(new VersionEntries(state)::of).toList(),
-                names.size() > NEWEST)).join().value();
+                newest.next().isPresent())).join().value();
     }
 
     private static Search wanted(RoutingContext context, String path, List<String> fields) {

@@ -144,11 +144,11 @@ final class Ranking {
         return true;
     }
 
-    /** The answer. It ends early, with a token, once its items have so many characters. */
-    Json page(String field, Function<Place, Json> show, long characters) {
+    /** The answer. It ends early, with a token, once its items have so many bytes. */
+    Json page(String field, Function<Place, Json> show, long bytes) {
         List<Place> places = List.copyOf(first);
         List<Json> items = new ArrayList<>();
-        for (long left = characters; left > 0
+        for (long left = bytes; left > 0
                 && items.size() < Math.min(size, places.size()); left -= length(items.getLast())) {
             items.add(show.apply(places.get(items.size())));
         }
@@ -172,7 +172,7 @@ final class Ranking {
         return 16 + switch (json) {
             case Json.JObject object -> length(object.fields().values());
             case Json.JArray array -> length(array.items());
-            case Json.JString text -> text.value().length();
+            case Json.JString text -> text.value().chars().map(c -> c < ' ' ? 6 : c < 0x80 ? 1 : 3).sum();
             case Json.JNumber number -> 0;
             case Json.JBool bool -> 0;
         };

@@ -3,6 +3,7 @@ package io.althing.mlflow;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
 import io.althing.registry.Table;
+import io.althing.registry.Weight;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ final class RecentRows implements RegistryState {
 
     private final RegistryState state;
     private final Map<List<?>, Object> results = new HashMap<>();
+    private long weight;
 
     RecentRows(RegistryState state) {
         this.state = state;
@@ -45,9 +47,14 @@ final class RecentRows implements RegistryState {
     // a query fixes the type of its result
     @SuppressWarnings("unchecked")
     private <R> R once(List<?> query, Supplier<R> read) {
-        if (results.size() == MOST) {
+        if (results.size() == MOST || weight > Weight.PAGE) {
             results.clear();
+            weight = 0;
         }
-        return (R) results.computeIfAbsent(query, first -> read.get());
+        return (R) results.computeIfAbsent(query, _ -> {
+            R result = read.get();
+            weight += Weight.of(result);
+            return result;
+        });
     }
 }

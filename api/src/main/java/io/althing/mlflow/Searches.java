@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 
 /** The searches of models and of versions. */
 final class Searches {
-    /** Characters in one answer, which is made in memory. */
-    static final long LONGEST = 16 << 20;
+    /** Bytes in one answer, which is made in memory. The 10,000 versions that MLflow's client asks for usually fit. */
+    static final long LONGEST = 8 << 20;
 
     private static final int FEW_MODELS = 1000;
     private static final String RUN = "run_id";

@@ -8,6 +8,7 @@ import io.althing.http.Problems;
 import io.althing.http.Wire;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.Weight;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lists in pages that stay put while rows come and go: a page token names the last key given out. */
+/** Lists in pages that stay put while rows come and go: a page token names the last key given out. A page ends at {@link Weight#PAGE}. */
 final class Pages {
     private static final int MOST = 1000;
     private static final int USUAL = 100;
@@ -70,20 +71,29 @@ final class Pages {
 
         /** Reads the page of the table's rows under the prefix that pass the filter. */
         <T> Page<T> read(RegistryState state, Table<T> table, String prefix, Predicate<T> filter) {
-            List<T> items = new ArrayList<>();
+            return read(state, table, prefix, filter, row -> row);
+        }
+
+        /** @param complete makes an item of a row */
+        <T, W> Page<W> read(RegistryState state, Table<T> table, String prefix, Predicate<T> filter,
+                Function<T, W> complete) {
+            List<W> items = new ArrayList<>();
             Optional<String> last = after;
-            for (int scanned = 0; scanned < SCAN; scanned += size) {
-                List<RegistryState.Row<T>> rows = state.range(table, prefix, last, size);
+            long weight = 0;
+            int atOnce = Math.min(size + 1, table.atOnce());
+            for (int scanned = 0; scanned < SCAN; scanned += atOnce) {
+                List<RegistryState.Row<T>> rows = state.range(table, prefix, last, atOnce);
                 for (RegistryState.Row<T> row : rows) {
-                    if (items.size() == size) {
+                    if (items.size() == size || weight >= Weight.PAGE) {
                         return new Page<>(items, last);
                     }
                     last = Optional.of(row.key());
                     if (filter.test(row.value())) {
-                        items.add(row.value());
+                        items.add(complete.apply(row.value()));
+                        weight += Weight.of(items.getLast());
                     }
                 }
-                if (rows.size() < size) {
+                if (rows.size() < atOnce) {
                     return new Page<>(items, Optional.empty());
                 }
             }
@@ -111,8 +121,8 @@ final class Pages {
                 }
                 return last + 1;
             }).orElse(0);
-            List<T> items = all.subList(from, Math.min(all.size(), from + size));
-            return new Page<>(items, from + size < all.size()
+            List<T> items = all.stream().skip(from).limit(size).takeWhile(Weight.upTo(Weight.PAGE)).toList();
+            return new Page<>(items, from + items.size() < all.size()
                     ? Optional.of(key.apply(items.getLast()))
                     : Optional.empty());
         }
@@ -135,10 +145,8 @@ final class Pages {
     static <T, W> Future<Answer> completed(Call call, Table<T> table, String prefix,
             Function<RegistryState, Function<T, W>> complete, BiFunction<Wire, W, Json> show) {
         Wanted wanted = Wanted.of(call, key -> key.startsWith(prefix));
-        return call.list(state -> {
-            Page<T> rows = wanted.read(state, table, prefix, row -> true);
-            return new Page<>(rows.items().stream().map(complete.apply(state)).toList(), rows.next());
-        }, page -> items(page, call.wire(), show));
+        return call.list(state -> wanted.read(state, table, prefix, _ -> true, complete.apply(state)),
+                page -> items(page, call.wire(), show));
     }
 
     static <T> Json items(Page<T> page, Wire wire, BiFunction<Wire, T, Json> show) {

@@ -83,9 +83,9 @@ final class CatalogChanges {
         return listed(path + "/children").stream().map(child -> Views.text(child, "version")).toList();
     }
 
-    /** The items of a list. */
+    /** The items of a list, without their tags. */
     List<JsonNode> listed(String list) {
-        return Listing.all(client, list).path("items").valueStream().toList();
+        return Listing.all(client, list, false).path("items").valueStream().toList();
     }
 
     static List<String> keys(JsonNode object) {

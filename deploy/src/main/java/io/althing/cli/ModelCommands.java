@@ -146,7 +146,8 @@ final class ModelCommands {
         ObjectNode whole = JsonNodes.object();
         whole.set("model", client.need(ApiRequest.get(path)).json());
         whole.set("serving", Listing.all(client, path + "/serving").path("items"));
-        whole.set("versions", Listing.newestFirst(client, path + "/versions", "createdAt").path("items"));
+        whole.set("versions",
+                Listing.newestFirst(client, path + "/versions", "createdAt", cluster.json()).path("items"));
         return cluster.print(whole, Views::wholeModel);
     }
 

@@ -47,7 +47,8 @@ record ModelFork(ApiClient client, ModelName from, ModelName to, Consumer<String
         tags.put(TAG, from.value());
         Map<String, String> present = existing.isPresent() ? tags(to) : Map.of();
         boolean forked = from.value().equals(present.get(TAG));
-        if (existing.isPresent() && !forked && !Listing.all(client, path(to) + "/versions").path("items").isEmpty()) {
+        if (existing.isPresent() && !forked
+                && !Listing.first(client, path(to) + "/versions", 1).path("items").isEmpty()) {
             throw refused(to + " has versions and is no fork of " + from + "; choose another name");
         }
         present.forEach(tags::putIfAbsent);

@@ -151,7 +151,7 @@ final class SearchOptions {
                 throw UserError.usage("--" + name + " is empty; give a value, or leave the option out");
             }
             try {
-                var unused = reader.apply(text);
+                var _ = reader.apply(text);
                 return text;
             } catch (IllegalArgumentException e) {
                 throw new UserError(ExitCode.USAGE, "--" + name + ": " + e.getMessage(), e);
@@ -164,8 +164,12 @@ final class SearchOptions {
         }
 
         JsonNode found(ApiClient client, String path) {
+            return found(client, path, true);
+        }
+
+        JsonNode found(ApiClient client, String path, boolean tags) {
             return Listing.first(client, parameters.isEmpty() ? path : path + "?" + String.join("&", parameters),
-                    limit.orElse(Integer.MAX_VALUE));
+                    limit.orElse(Integer.MAX_VALUE), tags);
         }
     }
 }

@@ -244,13 +244,13 @@ final class VersionCommands {
         SearchOptions.Query query = options.query();
         String none = query.isEmpty() ? CatalogViews.NO_VERSIONS : "no version matches";
         if (model.isEmpty()) {
-            return cluster.print(query.found(cluster.reader(), SEARCH),
+            return cluster.print(query.found(cluster.reader(), SEARCH, cluster.json()),
                     (json, out) -> CatalogViews.versionsOfModels(json, none, out));
         }
         ApiClient client = cluster.readerOf(model.get());
         return cluster.print(query.isEmpty()
-                ? Listing.newestFirst(client, "/v1/models/" + model.get() + "/versions", "createdAt")
-                : query.one("model", model.map(ModelName::value), ModelName::new).found(client, SEARCH),
+                ? Listing.newestFirst(client, "/v1/models/" + model.get() + "/versions", "createdAt", cluster.json())
+                : query.one("model", model.map(ModelName::value), ModelName::new).found(client, SEARCH, cluster.json()),
                 (json, out) -> CatalogViews.versions(json, none, out));
     }
 
@@ -262,12 +262,12 @@ final class VersionCommands {
         JsonNode found = client.need(ApiRequest.get(path)).json();
         // nodes of earlier builds know neither stages nor children
         if (found instanceof ObjectNode whole && whole.has("stage")) {
-            Listing.first(client, path + "/children", Integer.MAX_VALUE).path("items").valueStream()
+            Listing.first(client, path + "/children", Integer.MAX_VALUE, false).path("items").valueStream()
                     .map(child -> child.path("version")).forEach(whole.putArray("children")::add);
             if (whole.path("hasDependents").asBoolean()) {
-                Listing.all(client, SEARCH + "?model=" + model + "&base=" + version).path("items")
+                Listing.all(client, SEARCH + "?model=" + model + "&base=" + version, false).path("items")
                         .forEach(micro -> whole.withArrayProperty("microVersions").add(micro.path("version")));
-                Listing.all(client, SEARCH + "?component=" + Dependency.on(model, version)).path("items")
+                Listing.all(client, SEARCH + "?component=" + Dependency.on(model, version), false).path("items")
                         .forEach(user -> whole.withArrayProperty("componentOf")
                                 .add(Views.text(user, "model") + ":" + Views.text(user, "version")));
             }

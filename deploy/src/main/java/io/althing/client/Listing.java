@@ -19,26 +19,38 @@ public final class Listing {
 
     /** Every item of the list at the path, as one answer with {@code items}. */
     public static ObjectNode all(ApiClient client, String path) {
-        return from(client, path, path, Integer.MAX_VALUE);
+        return all(client, path, true);
+    }
+
+    /** @param tags whether items keep theirs; those of all versions may not fit into memory */
+    public static ObjectNode all(ApiClient client, String path, boolean tags) {
+        return from(client, path, path, Integer.MAX_VALUE, tags);
     }
 
     /** Like {@link #all}, with at most so many items, and in as few pages as possible. */
     public static ObjectNode first(ApiClient client, String path, int most) {
-        return from(client, path, sized(path, Math.min(most, PAGE)), most);
+        return first(client, path, most, true);
+    }
+
+    /** @param tags as in {@link #all} */
+    public static ObjectNode first(ApiClient client, String path, int most, boolean tags) {
+        return from(client, path, sized(path, Math.min(most, PAGE)), most, tags);
     }
 
     private static String sized(String path, int size) {
         return path + (path.contains("?") ? "&" : "?") + "pageSize=" + size;
     }
 
-    private static ObjectNode from(ApiClient client, String path, String firstPage, int most) {
+    private static ObjectNode from(ApiClient client, String path, String firstPage, int most, boolean tags) {
         ObjectNode whole = JsonNodes.object();
         ArrayNode items = whole.putArray("items");
         String more = sized(path, PAGE) + "&pageToken=";
         Optional<String> next = Optional.of(firstPage);
         while (next.isPresent() && items.size() < most) {
             JsonNode page = client.need(ApiRequest.get(next.get())).json();
-            page.path("items").valueStream().limit(most - items.size()).forEach(items::add);
+            page.path("items").valueStream().limit(most - items.size())
+                    .map(item -> !tags && item instanceof ObjectNode fields ? fields.without("tags") : item)
+                    .forEach(items::add);
             next = Optional.ofNullable(page.get(NEXT)).map(token -> more + token.asText());
         }
         return whole;
@@ -46,8 +58,13 @@ public final class Listing {
 
     /** Like {@link #all}, newest first by a field that holds a time. */
     public static ObjectNode newestFirst(ApiClient client, String path, String time) {
+        return newestFirst(client, path, time, true);
+    }
+
+    /** @param tags as in {@link #all} */
+    public static ObjectNode newestFirst(ApiClient client, String path, String time, boolean tags) {
         List<JsonNode> items = new ArrayList<>();
-        all(client, path).path("items").forEach(items::add);
+        all(client, path, tags).path("items").forEach(items::add);
         items.sort(Comparator.comparing((JsonNode item) -> Instant.parse(item.path(time).asText(EPOCH))).reversed());
         ObjectNode sorted = JsonNodes.object();
         sorted.putArray("items").addAll(items);

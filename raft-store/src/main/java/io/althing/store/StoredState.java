@@ -39,7 +39,9 @@ final class StoredState implements RegistryState {
             String key = KeyLayout.keyOf(table, entry.key());
             bytesRead += key.length() + entry.value().length;
             found.add(new Row<>(key,
-                    scans(table, limit) ? rows.once(table, key, entry.value()) : rows.decoded(table, key, entry.value())));
+                    scans(table, limit)
+                            ? rows.once(table, key, entry.value())
+                            : rows.decoded(table, key, entry.value())));
         }
         return Collections.unmodifiableList(found);
     }

@@ -155,7 +155,8 @@ class MovesTest {
     }
 
     private void tidy() {
-        assertThat(ask(CONTROLLER, new CatalogCommand.TidyCatalog()).isEmpty() || Moves.pending(steps.state()).isEmpty())
+        assertThat(
+                ask(CONTROLLER, new CatalogCommand.TidyCatalog()).isEmpty() || Moves.pending(steps.state()).isEmpty())
                 .isTrue();
     }
 

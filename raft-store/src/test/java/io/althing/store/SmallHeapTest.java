@@ -71,7 +71,8 @@ class SmallHeapTest {
         private void run() {
             ModelName large = MODELS.get(1);
             fill(MODELS.getFirst());
-            assertThat(apply(ADMIN, Stream.of(new CatalogCommand.RenameModel(MODELS.getFirst(), large, Optional.empty()))))
+            assertThat(
+                    apply(ADMIN, Stream.of(new CatalogCommand.RenameModel(MODELS.getFirst(), large, Optional.empty()))))
                     .isEmpty();
             assertThat(TableScan.of(applier.state(values), Table.VERSION_DETAILS, large + "/").count())
                     .isEqualTo(VERSIONS);

@@ -242,9 +242,10 @@ final class CatalogDecisions {
     /** The other registry's clock may be ahead. */
     private static Outcome backdate(DecisionContext context, CatalogCommand.Backdate command) {
         Instant now = context.at().time();
-        Outcome accepted = DecisionContext.accept(Backdating.enclosing(context, new Event.Backdated(command.model(), command.version(),
-                Collections.min(List.of(command.createdAt(), now)),
-                Collections.min(List.of(command.updatedAt(), now)))));
+        Outcome accepted = DecisionContext.accept(Backdating.enclosing(context,
+                new Event.Backdated(command.model(), command.version(),
+                        Collections.min(List.of(command.createdAt(), now)),
+                        Collections.min(List.of(command.updatedAt(), now)))));
         return command.version().map(version -> withVersion(context, command.model(), version, details -> accepted))
                 .orElse(accepted);
     }

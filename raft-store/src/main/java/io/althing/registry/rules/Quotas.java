@@ -42,7 +42,7 @@ final class Quotas {
                     .filter(event -> event instanceof Event.StageDeclared declared && heavy(state, declared))
                     .findFirst().map(_ -> DecisionContext.invalid("archiveOthers", true,
                             "the other versions of that stage have more than 4 MB of tags; archive some of them first"));
-            case CatalogCommand.RenameModel _, CatalogCommand.DeleteModel _ ->
+            case CatalogCommand.RenameModel _,CatalogCommand.DeleteModel _ ->
                 Optional.of(Moves.pending(state)).filter(moves -> moves.all().size() >= MOST_MOVES)
                         .map(_ -> DecisionContext.notNow("tidying", "the rows of " + MOST_MOVES
                                 + " large models that were renamed or deleted are being tidied; try again in a minute"));

@@ -73,7 +73,9 @@ final class RegionEvolution {
                 : Stream.concat(Index.Versions.HELD_BUT_NOT_READY.of(draft, ""),
                         Index.Versions.WITH_FILES.of(draft, "").filter(ModelVersion::ready)).filter(held)
                         .limit(MOST_VERSIONS).takeWhile(Weight.upTo(
-                                FeatureLevel.agreed(draft) < FeatureLevel.SAFE_DEFAULTS ? Long.MAX_VALUE : MOST_WEIGHT));
+                                FeatureLevel.agreed(draft) < FeatureLevel.SAFE_DEFAULTS
+                                        ? Long.MAX_VALUE
+                                        : MOST_WEIGHT));
         versions.toList()
                 .forEach(v -> draft.put(
                         Table.VERSIONS, Table.key(v.model(), v.version()),
