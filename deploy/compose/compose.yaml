@@ -1,5 +1,6 @@
 # Three regions on one machine, to try Althing. See docs/CONTAINERS.md.
 # All containers share the volume `town`, with every key: do not run production this way.
+# The gateways speak plain HTTP: they are published on 127.0.0.1 only.
 name: althing
 
 x-service: &service
@@ -33,7 +34,7 @@ services:
     entrypoint: [bash, -c]
     command:
       - >-
-        test -f endpoints.json || althing cluster init . --cluster-id town --agent-host '{node}-agent'
+        test -f endpoints.json || althing cluster init . --cluster-id town --agent-host '{node}-agent' --gateways http
         --seed us-1.us-east@us-1:7700 --seed eu-1.eu-west@eu-1:7700 --seed ap-1.ap-south@ap-1:7700
 
   # docker compose run --rm cli status

@@ -35,10 +35,11 @@ class Cluster:
             apis: list[tuple[str, str]] = [(each["region"], each["api"].rstrip("/")) for each in regions]
             operations: dict[str, str | None] = {each["region"]: None for each in regions}
             operations.update((each["region"], each["operations"].rstrip("/")) for each in regions if each.get("operations"))
+            gateways = {each["region"]: _place(each.get("gateway") or "") for each in regions}
             authorities = self.file.parent / endpoints["authorities"] if endpoints.get("authorities") is not None else None
         if not apis:
             raise InvalidInput(f"{self.file} names no regions; give a cluster's endpoints.json")
-        self.apis, self.operations, self.authorities = apis, operations, authorities
+        self.apis, self.operations, self.authorities, self._gateways = apis, operations, authorities, gateways
 
     def follow(self) -> None:
         """Takes the addresses that the file has now, unless it is being rewritten or is a pipe."""
@@ -65,20 +66,36 @@ class Cluster:
             return _checked(tokens[0])
         return self._listed("operator", "Client(token=...) or in ALTHING_TOKEN")
 
-    def operations_token(self, given: str | None) -> str:
+    def operations_token(self, given: str | None, region: str | None) -> str:
         if given is None:
             given = os.environ.get("ALTHING_OPERATIONS_TOKEN", "").strip() or None
         if given is None:
-            return self._listed("operations", "token=... or in ALTHING_OPERATIONS_TOKEN")
+            return self._listed("operations", "token=... or in ALTHING_OPERATIONS_TOKEN", region)
         return _checked(given)
 
-    def _listed(self, principal: str, how: str) -> str:
+    def region_at(self, url: str) -> str | None:
+        """The region whose agent has its operations port there: as listed, or else beside its gateway."""
+        place = _place(url)
+        listed = [region for region, own in self.operations.items() if own and _place(own) == place]
+        beside = [region for region, (host, port) in self._gateways.items() if (host, port + 1) == place]
+        return next(iter(listed + beside), None)
+
+    def _listed(self, principal: str, how: str, region: str | None = None) -> str:
         file = self.file.parent / "tokens.json"
         if os.path.exists(file):
             with _json(file, "an object of principals and tokens") as tokens:
-                if principal in tokens:
-                    return _checked(tokens[principal])
+                for name in ([f"{principal}-{region}"] if region else []) + [principal]:
+                    if name in tokens:
+                        return _checked(tokens[name])
         raise InvalidInput(f"{file} has no token of '{principal}'; give one as {how}")
+
+
+def _place(url: str) -> tuple[str | None, int]:
+    try:
+        parts = urlsplit(url)
+        return parts.hostname, parts.port or 0
+    except ValueError:
+        return None, 0
 
 
 def _checked(token: str) -> str:

@@ -48,10 +48,16 @@ _AGENT = {"User-Agent": "althing-python"}
 
 
 def exchange(
-    method: str, url: str, headers: dict[str, str], body: bytes | Iterator[bytes] | None, seconds: float, authorities: Path | None
+    method: str,
+    url: str,
+    headers: dict[str, str],
+    body: bytes | Iterator[bytes] | None,
+    seconds: float,
+    authorities: Path | None,
+    to_agent: bool = False,
 ) -> Answer:
     """Follows no redirect, which would take the token elsewhere. `seconds` limits each silence, not the whole."""
-    connection = _connect(url, authorities)
+    connection = _connect(url, authorities, to_agent)
     parts = urlsplit(url)
     try:
         connection.sock.settimeout(seconds)
@@ -84,8 +90,11 @@ def _object(body: bytes) -> dict[str, Any]:
     return found if isinstance(found, dict) else {}
 
 
-def _connect(url: str, authorities: Path | None) -> http.client.HTTPConnection:
-    """A node proves itself by the cluster's authority, at any address; any other server by its host's name."""
+def _connect(url: str, authorities: Path | None, to_agent: bool) -> http.client.HTTPConnection:
+    """A node proves itself by the cluster's authority, at any address; any other server by its host's name.
+
+    An agent may have its certificate from that authority, too.
+    """
     try:
         parts = urlsplit(url)
         host, port = parts.hostname, parts.port
@@ -101,7 +110,12 @@ def _connect(url: str, authorities: Path | None) -> http.client.HTTPConnection:
             plain.connect()
             return plain
         node = _node(host, port or 443, authorities) if authorities else None
-        return node or _secure(host, port or 443, ssl.create_default_context())
+        if node:
+            return node
+        context = ssl.create_default_context()
+        if to_agent and authorities:
+            context.load_verify_locations(cadata=_last_authorities[authorities])
+        return _secure(host, port or 443, context)
     except ssl.SSLCertVerificationError as error:
         if error.verify_code in _OUT_OF_DATE:
             raise Untrusted(

@@ -32,10 +32,11 @@ def send(cluster: Cluster, model: str, labels: Any, agent: str, token: str | Non
     body = _values.encode({"labels": items})
     if len(body) > _LARGEST:
         raise InvalidInput("these labels take more than the 16 MiB that an agent takes; send fewer at a time")
-    headers = {"Content-Type": "application/json", "Authorization": "Bearer " + cluster.operations_token(token)}
+    bearer = cluster.operations_token(token, cluster.region_at(url))
+    headers = {"Content-Type": "application/json", "Authorization": "Bearer " + bearer}
     seconds = _SECONDS + len(items) // 2000
     try:
-        answer = exchange("POST", url + "/v1/feedback", headers, body, seconds, cluster.authorities)
+        answer = exchange("POST", url + "/v1/feedback", headers, body, seconds, cluster.authorities, to_agent=True)
     except NotSent as error:
         raise Unavailable(f"no label was sent to the agent at {url}: {error}; see `althing status`") from None
     except Unanswered as error:

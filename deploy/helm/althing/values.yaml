@@ -33,8 +33,8 @@ agent:
   enabled: true
   # Default: image.tag. It holds the agent at its build while the nodes are upgraded.
   imageTag: ""
-  # HTTPS if agent.json has gateway.certificate; the probes need to know.
-  scheme: HTTP
+  # What the gateway speaks, for the probes. Default: HTTPS, but HTTP if Helm finds the Secret RELEASE-tls without an agent.pem.
+  scheme: ""
   # The Service RELEASE-agent is the gateway. The operations port has its own, RELEASE-operations, inside the Kubernetes cluster.
   service: {type: ClusterIP, annotations: {}, loadBalancerIP: ""}
   storage: {size: 20Gi, className: ""}

@@ -102,6 +102,8 @@ spec:
             secretName: {{ $secret }}-{{ $folder }}
             defaultMode: 288
             {{- with $keys }}
+            # Only an agent with HTTPS has a certificate. The process names a file that it needs and lacks.
+            optional: true
             items:
               {{- range . }}
               - {key: {{ . }}, path: {{ . }}}

@@ -96,6 +96,58 @@ class BackupTest {
     }
 
     @Test
+    void a_stored_file_that_is_damaged_is_copied_again_or_named() throws IOException {
+        take();
+        List<String> digests = Stream.of("v1", "v2", "of an earlier backup").map(text -> Sha256.of(text).value())
+                .toList();
+        for (String digest : digests) {
+            Files.writeString(dir.resolve("place/artifacts/" + digest), "xx");
+        }
+        old.answers.remove("/v1/artifacts/" + Sha256.of("v2"));
+
+        BackupRun.Taken next = take();
+
+        assertThat(next.repaired()).containsExactly(digests.getFirst());
+        assertThat(dir.resolve("place/artifacts/" + digests.getFirst())).hasContent("v1");
+        assertThat(next.damaged()).containsExactlyInAnyOrderElementsOf(digests.subList(1, 3));
+        assertThat(next.backup().complete()).isFalse();
+    }
+
+    @Test
+    void a_place_that_was_open_to_other_accounts_is_closed() throws IOException {
+        take();
+        List<Path> folders = Stream.of("", "states", "artifacts", "backups").map(dir.resolve("place")::resolve)
+                .toList();
+        for (Path folder : folders) {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+
+        String name = take().backup().name();
+
+        assertThat(folders).allSatisfy(folder -> assertThat(mode(folder)).isEqualTo("rwx------"));
+        assertThat(mode(dir.resolve("place").resolve(Backups.stateFile(name)))).isEqualTo("rw-------");
+    }
+
+    private static String mode(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+    }
+
+    @Test
+    void a_restore_fills_an_empty_directory_and_no_other() throws Exception {
+        Path into = Files.createDirectories(dir.resolve("new/lost+found")).resolveSibling("");
+        Object same = Files.getAttribute(into, "fileKey");
+
+        restore(plan("new", Optional.empty(), Town.V2));
+
+        assertThat(Files.getAttribute(into, "fileKey")).isEqualTo(same);
+        assertThat(into.toFile().list()).contains("machines", "endpoints.json").doesNotContain(".unfinished");
+        assertThat(List.of(mode(into), mode(into.resolve("machines/new-eu-west/data/node")))).containsOnly("rwx------");
+        assertThat(into.resolve("machines/new-eu-west/agent.json")).content().doesNotContain("0.0.0.0");
+        assertThatThrownBy(() -> restore(plan("newer", Optional.empty(), Town.V2)))
+                .hasMessageContaining("new or empty");
+    }
+
+    @Test
     void a_state_that_the_checkpoint_does_not_prove_makes_no_backup() throws IOException {
         old.publish(new TreeHead(old.applier.auditSize(), MerkleTree.EMPTY_ROOT));
         assertThatThrownBy(this::take).hasMessageContaining("not the one that the checkpoint signs");

@@ -31,22 +31,42 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
-/** Takes a backup: the state from one node, then each artifact that the place lacks from any node, then the manifest. */
-public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock) {
+/**
+ * Takes a backup: the state from one node, then each artifact that the place lacks or has damaged from any node, then the manifest.
+ *
+ * @param checkedPercent how many of the stored artifacts are read again, chosen at random
+ */
+public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock, int checkedPercent) {
+    public static final int ALL = 100;
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
+    private static final Pattern DIGEST = Pattern.compile("[0-9a-f]{64}");
     /** Downloads may pause as long as so many bytes take on the slowest line: about a minute. */
     private static final long PAUSE_BYTES = 3 << 20;
 
-    /** @param copied how many artifacts the place did not have yet */
-    public record Taken(Manifest backup, long copied) {}
+    public BackupRun(Backups backups, ApiClient cluster, InstantSource clock) {
+        this(backups, cluster, clock, ALL);
+    }
+
+    /**
+     * @param copied how many artifacts the place did not have whole
+     * @param repaired the digests of those that it had damaged
+     * @param damaged the digests of damaged artifacts that could not be copied again
+     */
+    public record Taken(Manifest backup, long copied, List<String> repaired, List<String> damaged) {}
 
     /** @param survivor the node whose replica is taken as it is; empty for one that has every acknowledged write */
     public Taken take(Optional<ApiClient.Place> survivor) throws IOException {
         Storage storage = backups.storage();
         List<String> earlier = backups.names();
+        if (!storage.closeToOthers()) {
+            backups.progress().accept("other accounts may read " + storage + ", since this user cannot close it");
+        }
         try (Scratch staging = storage.staging(); Scratch work = Scratch.temporary()) {
             Instant at = clock.instant().truncatedTo(ChronoUnit.MILLIS);
             Path image = staging.path().resolve("state");
@@ -60,7 +80,9 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
                 }
                 List<NamedFile> named = NamedFile.in(state.rows());
                 Map<String, Long> stored = storage.list(Backups.ARTIFACTS);
-                long copied = copy(named, stored, staging.path().resolve("artifact"));
+                List<String> damaged = backups.damaged(toCheck(named, stored));
+                damaged.forEach(stored::remove);
+                long copied = copy(withUnnamed(named, damaged), stored, staging.path().resolve("artifact"));
                 List<NamedFile> missing = named.stream().filter(file -> !stored.containsKey(file.digest().value()))
                         .toList();
                 Instant until = survivor.isPresent() && state.lastWritten().isBefore(at) ? state.lastWritten() : at;
@@ -72,9 +94,27 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
                 storage.move(
                         Files.write(staging.path().resolve("manifest"), new RecordJson().write(Manifest.class, backup)),
                         Backups.MANIFESTS + "/" + backup.name() + Backups.JSON);
-                return new Taken(backup, copied);
+                return new Taken(backup, copied, damaged.stream().filter(stored::containsKey).toList(),
+                        damaged.stream().filter(digest -> !stored.containsKey(digest)).toList());
             }
         }
+    }
+
+    /** The chosen share, and every file with a wrong size. */
+    private List<String> toCheck(List<NamedFile> named, Map<String, Long> stored) {
+        List<String> all = new ArrayList<>(stored.keySet().stream().filter(DIGEST.asMatchPredicate()).toList());
+        Collections.shuffle(all);
+        return Stream.concat(all.stream().limit(Math.ceilDiv((long) all.size() * checkedPercent, ALL)),
+                named.stream().filter(file -> stored.containsKey(file.digest().value()) && !file.isIn(stored))
+                        .map(file -> file.digest().value()))
+                .distinct().sorted().toList();
+    }
+
+    /** A region may still have a damaged file that only earlier backups name. */
+    private static List<NamedFile> withUnnamed(List<NamedFile> named, List<String> damaged) {
+        Set<Sha256> known = named.stream().map(NamedFile::digest).collect(Collectors.toSet());
+        return Stream.concat(named.stream(), damaged.stream().map(Sha256::new).filter(digest -> !known.contains(digest))
+                .map(digest -> new NamedFile(digest, "a file of earlier backups", Optional.empty(), false))).toList();
     }
 
     /** Sorts after the earlier backups, whatever their clocks said. The clock's milliseconds keep two runs apart. */
@@ -134,8 +174,6 @@ public record BackupRun(Backups backups, ApiClient cluster, InstantSource clock)
 
     /** @param stored kept up to date */
     long copy(List<NamedFile> named, Map<String, Long> stored, Path part) throws IOException {
-        named.forEach(file -> stored.computeIfPresent(file.digest().value(),
-                (digest, size) -> file.size().orElse(size).equals(size) ? size : null));
         List<NamedFile> lacking = named.stream().filter(file -> !stored.containsKey(file.digest().value()))
                 .sorted(Comparator.comparing(NamedFile::kept).reversed()).toList();
         long kept = lacking.stream().filter(NamedFile::kept).count();

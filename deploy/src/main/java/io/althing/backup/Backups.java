@@ -3,6 +3,7 @@ package io.althing.backup;
 import io.althing.artifacts.ArtifactStore;
 import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
+import io.althing.files.OwnerOnly;
 import io.althing.registry.Region;
 import io.althing.registry.Sha256;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import java.util.regex.Pattern;
 public record Backups(Storage storage, Consumer<String> progress) {
     static final String ARTIFACTS = "artifacts";
     static final String MANIFESTS = "backups";
+    static final String STATES = "states";
     static final String JSON = ".json";
     private static final Pattern TIME = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}Z");
 
@@ -42,7 +44,7 @@ public record Backups(Storage storage, Consumer<String> progress) {
     }
 
     static String stateFile(String name) {
-        return "states/" + name + ".gz";
+        return STATES + "/" + name + ".gz";
     }
 
     /** The oldest first. */
@@ -131,6 +133,28 @@ public record Backups(Storage storage, Consumer<String> progress) {
         return faults;
     }
 
+    /**
+     * Reads stored artifacts, whichever backup names them.
+     *
+     * @return the digests of those that cannot be read, or have other bytes
+     */
+    List<String> damaged(List<String> digests) {
+        if (!digests.isEmpty()) {
+            progress.accept("checking " + digests.size() + " stored files");
+        }
+        return digests.stream().filter(digest -> !isWhole(digest)).toList();
+    }
+
+    private boolean isWhole(String digest) {
+        try {
+            return digest(storage.open(ARTIFACTS + "/" + digest), OutputStream.nullOutputStream()).value()
+                    .equals(digest);
+        } catch (IOException e) {
+            progress.accept("  " + e.getMessage());
+            return false;
+        }
+    }
+
     /** Like {@link #fill}, with the artifacts that the node's region kept at the time of the backup. */
     public List<String> seed(Path data, Region region, Manifest backup, VerifiedState state) throws IOException {
         return fill(data, backup, state, NamedFile.retained(state.rows(), region, backup.at())::contains);
@@ -145,6 +169,7 @@ public record Backups(Storage storage, Consumer<String> progress) {
         Set<String> stored = artifacts().keySet();
         List<String> faults = new ArrayList<>();
         var node = new DirectoryStorage(data);
+        OwnerOnly.directory(data);
         try (Scratch staging = Scratch.in(data.resolve(ARTIFACTS).resolve(ArtifactStore.INCOMING))) {
             Path part = staging.path().resolve("part");
             for (NamedFile file : files(backup, state, stored)) {

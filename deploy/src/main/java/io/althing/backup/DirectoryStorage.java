@@ -2,6 +2,7 @@ package io.althing.backup;
 
 import io.althing.client.FileErrors;
 import io.althing.files.DurableFiles;
+import io.althing.files.OwnerOnly;
 import io.althing.files.Trees;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
 /** Backups in a directory. */
 public record DirectoryStorage(Path root) implements Storage {
     private static final Duration ABANDONED = Duration.ofDays(1);
+    private static final String STAGING = ".staging";
+    private static final Set<String> FOLDERS = Set.of(Backups.MANIFESTS, Backups.STATES, Backups.ARTIFACTS, STAGING);
 
     @Override
     public SortedMap<String, Long> list(String folder) throws IOException {
@@ -52,15 +56,28 @@ public record DirectoryStorage(Path root) implements Storage {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
-        Files.createDirectories(root.resolve(name).resolveSibling(""));
+        OwnerOnly.close(file);
+        OwnerOnly.directory(root.resolve(name).resolveSibling(""));
         DurableFiles.publish(file, root.resolve(name));
+    }
+
+    /** Closes what earlier runs left open, too. A root that also holds other things is not ours to close. */
+    @Override
+    public boolean closeToOthers() throws IOException {
+        boolean closed = true;
+        for (String folder : FOLDERS) {
+            if (Files.isDirectory(root.resolve(folder))) {
+                closed &= OwnerOnly.close(root.resolve(folder));
+            }
+        }
+        return (FOLDERS.containsAll(list("").keySet()) && OwnerOnly.directory(root)) || closed;
     }
 
     /** Also deletes what killed commands left behind. */
     @Override
     public Scratch staging() throws IOException {
-        Path staging = root.resolve(".staging");
-        for (String left : list(".staging").keySet()) {
+        Path staging = root.resolve(STAGING);
+        for (String left : list(STAGING).keySet()) {
             if (staging.resolve(left).toFile().lastModified() < Instant.now().minus(ABANDONED).toEpochMilli()) {
                 Trees.delete(staging.resolve(left));
             }

@@ -1,9 +1,9 @@
 package io.althing.backup;
 
 import io.althing.client.UserError;
-import io.althing.client.WholePath;
-import io.althing.files.DurableFiles;
+import io.althing.files.OwnerOnly;
 import io.althing.files.Trees;
+import io.althing.local.Gateways;
 import io.althing.node.ConfigException;
 import io.althing.raft.FirstSnapshot;
 import io.althing.raft.formation.HostPort;
@@ -34,17 +34,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes a new cluster's directory from a backup, laid out as by {@code althing cluster init}, with data for each node. It is built beside its
- * place and renamed when it is whole; artifacts that a failed run has copied are not copied again.
+ * Makes a new cluster's directory from a backup, laid out as by {@code althing cluster init}, with data for each node. It is moved to its
+ * {@link Destination} when it is whole; artifacts that a failed run has copied are not copied again.
  */
 public record Restore(Backups backups, InstantSource clock) {
     /**
      * @param secrets the old cluster's directory; empty to make new keys, certificates and tokens
      * @param fences what surviving agents remember
      * @param rolledBack versions that people know were rolled back after the backup
+     * @param gateways empty for those of the old cluster's directory, or for local ones without it
      */
     public record Plan(Path directory, List<Genesis.Member> seeds, Optional<Path> secrets,
-            Map<Region, List<FenceStore.Fence>> fences, List<Version> rolledBack, String reason) {}
+            Map<Region, List<FenceStore.Fence>> fences, List<Version> rolledBack, String reason,
+            Optional<Gateways> gateways) {
+        public Plan(Path directory, List<Genesis.Member> seeds, Optional<Path> secrets,
+                Map<Region, List<FenceStore.Fence>> fences, List<Version> rolledBack, String reason) {
+            this(directory, seeds, secrets, fences, rolledBack, reason, Optional.empty());
+        }
+    }
 
     public record Version(ModelName model, VersionId id) {
         @Override
@@ -63,8 +70,9 @@ public record Restore(Backups backups, InstantSource clock) {
     public record Serving(ModelName model, Region region, Optional<VersionId> version) {}
 
     public Restored run(Manifest backup, Plan plan) throws IOException, ConfigException {
-        Path directory = WholePath.of(plan.directory());
-        Path unfinished = directory.resolveSibling("." + directory.getFileName() + ".unfinished");
+        Destination destination = Destination.of(plan.directory());
+        Path unfinished = destination.unfinished();
+        OwnerOnly.directory(unfinished);
         Trees.delete(unfinished.resolve("work"));
         Restored restored;
         try (Scratch work = Scratch.in(unfinished.resolve("work")); VerifiedState state = backups.state(backup, work)) {
@@ -85,10 +93,11 @@ public record Restore(Backups backups, InstantSource clock) {
             List<Member> voters = plan.seeds().stream()
                     .map(seed -> new Member(seed.node(), seed.region(), HostPort.parse(seed.peer()))).toList();
             for (Genesis.Member seed : plan.seeds()) {
+                OwnerOnly.directory(home.data(seed));
                 FirstSnapshot.write(home.data(seed), state.values(), voters);
                 link(unfinished, home.data(seed), Objects.requireNonNull(retained.get(seed)));
             }
-            DurableFiles.publish(home.path(), directory);
+            destination.publish(home.path());
             restored = new Restored(backup, state.rows().all(Table.TARGETS, "").stream()
                     .map(target -> new Serving(target.model(), target.region(), target.stable())).toList(), notes,
                     faults);

@@ -9,6 +9,7 @@ import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
 import io.althing.files.DurableFiles;
 import io.althing.local.AgentHost;
+import io.althing.local.Gateways;
 import io.althing.local.KeptTokens;
 import io.althing.local.MachineFiles;
 import io.althing.node.ConfigException;
@@ -68,6 +69,9 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         }
         Tokens common = Tokens.read(path.resolve("tokens.json"));
         Optional<OldMachines> old = plan.secrets().map(home -> new OldMachines(home, state));
+        Gateways former = plan.secrets().isPresent() ? Gateways.in(plan.secrets().get()) : Gateways.local;
+        Gateways gateways = plan.gateways().orElse(former).requireFit(AgentHost.in(path).apart());
+        gateways.write(path);
         machines().write();
         KeptTokens.write(machines(), old.isPresent() ? old.get().withTheirs(common) : common);
         for (Genesis.Member seed : plan.seeds()) {
@@ -77,7 +81,8 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         policies();
         if (!issues) {
             notes.add("the old directory has no authority of its own: give each node tls/node.pem,"
-                    + " node.key and authorities.pem from your PKI, for its new name");
+                    + " node.key and authorities.pem from your PKI, for its new name"
+                    + (gateways == Gateways.https ? ", and each agent tls/agent.pem and agent.key" : ""));
         }
         if (old.isPresent()) {
             notes.add("the tokens of tokens.json are valid on the new nodes. If you took one out of the old nodes'"
@@ -156,7 +161,7 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
                 .flatMap(region -> Stream.of(region.value(), region + ".cosigner"));
         for (Path key : Stream.concat(Stream.of("log"), ofRegions).map(name -> old.resolve("keys/" + name + ".key"))
                 .filter(Files::exists).toList()) {
-            var unused = KeyFiles.publicKey(key);
+            var _ = KeyFiles.publicKey(key);
         }
     }
 

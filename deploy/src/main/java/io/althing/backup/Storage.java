@@ -15,6 +15,11 @@ public interface Storage extends AutoCloseable {
     /** Stores a file of {@link #staging} durably, and deletes it there. */
     void move(Path file, String name) throws IOException;
 
+    /** Lets no other account of this machine read the backups. @return false if that is not possible */
+    default boolean closeToOthers() throws IOException {
+        return true;
+    }
+
     /** A place for files on their way here. */
     Scratch staging() throws IOException;
 

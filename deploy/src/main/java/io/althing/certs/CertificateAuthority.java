@@ -11,15 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * A cluster's own authority in a directory: {@code authority.pem} and {@code authority.key} issue certificates, {@code authorities.pem}
@@ -157,7 +160,11 @@ public final class CertificateAuthority {
 
     /** Whether Althing made it for that cluster. */
     private static boolean isDrawn(X509Certificate authority, String clusterId) {
-        return authority.getSubjectX500Principal().getName().startsWith("CN=" + clusterId + NODES);
+        return isDrawn(authority.getSubjectX500Principal(), clusterId);
+    }
+
+    private static boolean isDrawn(X500Principal authority, String clusterId) {
+        return authority.getName().startsWith("CN=" + clusterId + NODES);
     }
 
     private static boolean isOlder(X509Certificate one, X509Certificate other) {
@@ -217,8 +224,14 @@ public final class CertificateAuthority {
         GitIgnore.file(to.files().key());
     }
 
+    /** Issues the certificate of an agent's ports for these host names and addresses. */
+    public void issueToAgent(List<String> hosts, Duration life, NodeDirectory to) throws IOException {
+        issuer.issueForServer(hosts, life, to.ofAgent());
+        GitIgnore.file(to.ofAgent().key());
+    }
+
     /**
-     * Issues a node its certificate anew, with a new key.
+     * Issues a node its certificate anew, with a new key; also its agent's, if that is of this cluster's authority.
      *
      * @throws IOException if what is there is not a certificate of one of this cluster's nodes
      */
@@ -228,6 +241,21 @@ public final class CertificateAuthority {
             throw new IOException(node.path() + " is of " + identity + ", a node of another cluster than " + clusterId);
         }
         issuer.issue(identity, life, node.files());
+        if (Files.exists(node.ofAgent().certificate())) {
+            X509Certificate agent = PemFiles.certificates(node.ofAgent().certificate()).getFirst();
+            if (isDrawn(agent.getIssuerX500Principal(), clusterId)) {
+                issueToAgent(hostsOf(agent), life, node);
+            }
+        }
+    }
+
+    private static List<String> hostsOf(X509Certificate certificate) throws IOException {
+        try {
+            return Stream.ofNullable(certificate.getSubjectAlternativeNames()).flatMap(Collection::stream)
+                    .map(name -> String.valueOf(name.get(1))).toList();
+        } catch (CertificateParsingException e) {
+            throw new IOException("the names in the agent's certificate cannot be read", e);
+        }
     }
 
     /**

@@ -19,6 +19,11 @@ public record NodeDirectory(Path path) {
         return new TlsFiles(path.resolve("node.pem"), path.resolve("node.key"), path.resolve("authorities.pem"));
     }
 
+    /** The files of the agent's ports, which only a machine with an open gateway has. */
+    public TlsFiles ofAgent() {
+        return new TlsFiles(path.resolve("agent.pem"), path.resolve("agent.key"), path.resolve("authorities.pem"));
+    }
+
     /**
      * The node's certificate.
      *

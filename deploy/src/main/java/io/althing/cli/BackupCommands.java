@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "backup", description = "Back a running cluster up: registry, audit log, and the files that the place lacks. Keys and tokens are left out.")
+@Command(name = "backup", description = "Back a running cluster up: registry, audit log, and the files that the place lacks or has damaged. Keys and tokens are left out.")
 final class BackupCommands implements Callable<Integer> {
     static final String WHICH = "one that `althing backup list` shows (default: the newest)";
 
@@ -37,15 +37,26 @@ final class BackupCommands implements Callable<Integer> {
     @Mixin
     private BackupPlace to = new BackupPlace();
 
+    @Option(names = "--check", paramLabel = "PERCENT", defaultValue = "100", description = "read so many of the stored files again, chosen at random, and repair the damaged ones (default: ${DEFAULT-VALUE})")
+    private int checked;
+
     @Override
     public Integer call() {
+        if (checked < 0 || checked > BackupRun.ALL) {
+            throw UserError.usage("--check must be from 0 to 100");
+        }
         return to.with(cluster::progress, backups -> {
-            BackupRun.Taken taken = new BackupRun(backups, cluster.client("admin"), Clock.systemUTC())
+            BackupRun.Taken taken = new BackupRun(backups, cluster.client("admin"), Clock.systemUTC(), checked)
                     .take(Optional.empty());
-            cluster.print(BackupPlace.json(BackupRun.Taken.class, taken), (json, out) -> out
-                    .println(taken.backup().summary() + "\n  files copied to " + backups.storage() + ": "
-                            + taken.copied()));
-            return taken.backup().complete() ? ExitCode.OK : ExitCode.REFUSED;
+            cluster.print(BackupPlace.json(BackupRun.Taken.class, taken), (json, out) -> {
+                out.println(
+                        taken.backup().summary() + "\n  files copied to " + backups.storage() + ": " + taken.copied());
+                taken.repaired()
+                        .forEach(digest -> out.println("  repaired, since it was damaged: artifacts/" + digest));
+                taken.damaged().forEach(digest -> out.println("  damaged, and no region gave it: artifacts/" + digest
+                        + "; replace it from another copy, or delete it"));
+            });
+            return taken.backup().complete() && taken.damaged().isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
         });
     }
 

@@ -5,6 +5,7 @@ import io.althing.certs.NodeDirectory;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.local.AgentHost;
+import io.althing.local.Gateways;
 import io.althing.local.MachineFiles;
 import io.althing.node.GenesisFiles;
 import io.althing.node.MachinePort;
@@ -30,7 +31,7 @@ final class ClusterInitCommand implements Callable<Integer> {
     private static final int HIGHEST_PORT = 65_535;
     private static final Set<String> WILDCARDS = Set.of("0.0.0.0", "[::]");
     private static final List<String> WRITTEN = List.of("tokens.json", "endpoints.json", "global.yaml", "keys", "trust",
-            "machines", AgentHost.FILE);
+            "machines", AgentHost.FILE, Gateways.FILE);
 
     @Spec
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
@@ -54,10 +55,16 @@ final class ClusterInitCommand implements Callable<Integer> {
     @Option(names = "--agent-host", paramLabel = "HOST", description = "agents run apart from their nodes, as in containers, on this host; {node} stands for the node's name. They then ask the node at its address, and open their operations port to the network")
     private Optional<String> agentHost = Optional.empty();
 
+    @Option(names = "--gateways", paramLabel = "local|https|http", description = Gateways.HELP
+            + " (default: local, or https with --agent-host)")
+    private Optional<Gateways> gateways = Optional.empty();
+
     @Override
     public Integer call() {
         requireId(clusterId);
         Optional<AgentHost> agents = agentHost.map(host -> AgentHost.parse(host, "--agent-host"));
+        Gateways reach = gateways.orElse(agents.isPresent() ? Gateways.https : Gateways.local)
+                .requireFit(agents.isPresent());
         try {
             GenesisFiles files = GenesisFiles.create(clusterId, origin.isEmpty() ? "althing.io/" + clusterId : origin,
                     seeds);
@@ -70,6 +77,7 @@ final class ClusterInitCommand implements Callable<Integer> {
             if (agents.isPresent()) {
                 agents.get().write(directory);
             }
+            reach.write(directory);
             new MachineFiles(directory, files.genesis()).write();
         } catch (IllegalArgumentException | IOException e) {
             throw new UserError(ExitCode.USAGE, e.getMessage() == null ? e.toString() : e.getMessage(), e);
@@ -87,6 +95,13 @@ final class ClusterInitCommand implements Callable<Integer> {
                 its files are `tls/node.pem`, `node.key` and `authorities.pem` beside its configuration;
                 commands need the authorities too: copy them to %1$s/ca/authorities.pem""" : ""))
                 .formatted(directory, clusterId));
+        spec.commandLine().getOut().println(switch (reach) {
+            case local -> "each gateway is for its own machine only; --gateways https would open them to the network";
+            case https -> "the gateways are open to the network, with HTTPS" + (ownPki
+                    ? "; give each agent tls/agent.pem and agent.key for its host's name"
+                    : "; their callers need " + directory + "/ca/authorities.pem");
+            case http -> "the gateways are open to the network, and their tokens travel without encryption";
+        });
         spec.commandLine().getOut().flush();
         return ExitCode.OK;
     }

@@ -72,13 +72,13 @@ abstract class JoiningCommand extends GuidedCommand {
     boolean isWritten(Members members, Genesis.Member member, Optional<NodeId> replaces) throws ConfigException {
         ClusterHome home = cluster.directory();
         Path directory = home.machine(member.node());
-        if (Files.exists(directory)) {
+        if (!new NamedDirectory(directory).isVacant()) {
             NodeConfig.Raft raft = NodeConfig.read(directory.resolve("node.json")).raft();
             if (!home.owner(directory).equals(member) || raft.join().isEmpty() || !raft.replaces().equals(replaces)) {
                 throw UserError.usage(directory
                         + " was written for another machine. Choose another name; or, if that node was never started, delete the directory");
             }
-            from.ifPresent(unused -> tooLate("--from", member));
+            from.ifPresent(_ -> tooLate("--from", member));
             return true;
         }
         List<Genesis.Member> all = members.all();

@@ -22,6 +22,11 @@ public record NamedDirectory(Path path) {
         });
     }
 
+    /** Whether it is new or empty. */
+    public boolean isVacant() {
+        return !Files.exists(path) || (Files.isDirectory(path) && names().isEmpty());
+    }
+
     /** Whether the file is there; its name may begin with directories. */
     public boolean has(String file) {
         return Files.exists(path.resolve(file));

@@ -1,9 +1,11 @@
 package io.althing.cli;
 
+import io.althing.backup.Destination;
 import io.althing.backup.Restore;
 import io.althing.client.ExitCode;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
+import io.althing.local.Gateways;
 import io.althing.raft.formation.Member;
 import io.althing.registry.Genesis;
 import io.althing.registry.ModelName;
@@ -27,7 +29,7 @@ import picocli.CommandLine.Option;
 final class RestoreOptions {
     private static final int LONGEST_REASON = 500;
 
-    @Option(names = "--into", required = true, paramLabel = "DIR", description = "a new directory for the cluster's files")
+    @Option(names = "--into", required = true, paramLabel = "DIR", description = "a new or empty directory for the cluster's files")
     private Path directory = Path.of("");
 
     @Option(names = "--seed", required = true, paramLabel = "NODE.REGION@HOST:PORT", description = "a node under a new name; at least one for each region")
@@ -45,6 +47,10 @@ final class RestoreOptions {
     @Option(names = "--rolled-back", paramLabel = "MODEL:VERSION", description = "a version that was rolled back later and must not serve again; may be repeated")
     private List<String> rolledBack = List.of();
 
+    @Option(names = "--gateways", paramLabel = "local|https|http", description = Gateways.HELP
+            + " (default: as in --secrets, else local)")
+    private Optional<Gateways> gateways = Optional.empty();
+
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log")
     private String reason = "";
 
@@ -56,13 +62,10 @@ final class RestoreOptions {
         if (reason.isBlank() || reason.length() > LONGEST_REASON) {
             throw UserError.usage("--reason must have 1 to " + LONGEST_REASON + " characters");
         }
-        if (Files.exists(directory)) {
-            throw UserError
-                    .usage(directory + " is there already, and a restore overwrites nothing; name a new directory");
-        }
+        Destination.of(directory);
         try {
             return new Restore.Plan(directory, members(), secrets, remembered(),
-                    rolledBack.stream().map(RestoreOptions::version).toList(), reason);
+                    rolledBack.stream().map(RestoreOptions::version).toList(), reason, gateways);
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
         }

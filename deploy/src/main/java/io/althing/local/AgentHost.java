@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Where a cluster's agents run. The cluster directory keeps it for the machines that come later.
@@ -31,7 +33,7 @@ public record AgentHost(Optional<String> pattern) {
         return new AgentHost(Optional.of(text));
     }
 
-    static AgentHost in(Path home) throws IOException {
+    public static AgentHost in(Path home) throws IOException {
         Path file = home.resolve(FILE);
         return Files.exists(file)
                 ? parse(EditedText.read(file).strip(), file + ":")
@@ -42,7 +44,7 @@ public record AgentHost(Optional<String> pattern) {
         JsonNodes.writeAtomically(home.resolve(FILE), pattern.orElseThrow() + "\n", false);
     }
 
-    boolean apart() {
+    public boolean apart() {
         return pattern.isPresent();
     }
 
@@ -51,6 +53,13 @@ public record AgentHost(Optional<String> pattern) {
         return pattern.filter(host -> port == MachinePort.GATEWAY || port == MachinePort.OPERATIONS)
                 .map(host -> host.replace(NODE, member.node().value()))
                 .orElseGet(() -> HostPort.parse(member.peer()).host());
+    }
+
+    /** The names in the certificate of the member's agent. The chart's Service for the operations port has one of its own. */
+    List<String> names(Genesis.Member member) {
+        Stream<String> own = Stream.of(new HostPort(of(MachinePort.GATEWAY, member), 1).bareHost(), "localhost",
+                "127.0.0.1");
+        return Stream.concat(own, pattern.stream().map(_ -> member.node() + "-operations")).toList();
     }
 
     /** Where others reach a port of the member's node or agent. */

@@ -92,7 +92,7 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
         if (!Files.exists(home.resolve("genesis.json"))) {
             drawKeys(clusterId);
         }
-        Tokens tokens = new Principals(ports.regions()).draw(Tokens.read(tokens()));
+        Tokens tokens = new Principals(ports.regions()).drawShared(Tokens.read(tokens()));
         tokens.write(tokens());
         new DevelopmentCertificates(authority()).prepare(clusterId, this);
         JsonNodes.writeAtomically(home.resolve("token-digests.json"),

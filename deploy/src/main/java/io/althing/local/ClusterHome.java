@@ -95,7 +95,7 @@ public record ClusterHome(Path endpoints) {
         AgentHost hosts = AgentHost.in(path());
         Path config = machine(member.node()).resolve("agent.json");
         if (!Files.exists(config)) {
-            return hosts.at(MachinePort.GATEWAY, "http", member);
+            return hosts.at(MachinePort.GATEWAY, Gateways.in(path()).scheme(), member);
         }
         AgentConfig.Gateway own = AgentConfig.read(config).gateway();
         return URI.create((own.certificate().isPresent() ? "https://" : "http://")

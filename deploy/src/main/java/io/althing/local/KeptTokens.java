@@ -4,7 +4,6 @@ import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.files.EditedText;
 import io.althing.registry.Genesis;
-import io.althing.registry.Region;
 import io.althing.security.TokenFileFormat;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
@@ -25,16 +24,17 @@ public final class KeptTokens {
             Path machine = home.resolve("machines").resolve(member.node().value());
             secret(machine.resolve("agent.token"))
                     .ifPresent(secret -> tokens.put(Principals.agent(member.region()), secret.shown()));
-            for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
-                accepted(machine, name).ifPresent(lines -> tokens.put(in(member.region(), name), lines));
-                kept.of(name).ifPresent(common -> tokens.remove(in(member.region(), name), common));
+            for (String name : Principals.OF_GATEWAYS) {
+                String file = linesOf(Principals.in(member.region(), name));
+                accepted(machine, name).ifPresent(lines -> tokens.put(file, lines));
+                Principals.ofGateway(kept, member.region(), name).ifPresent(listed -> tokens.remove(file, listed));
             }
         }
         return new Tokens(tokens);
     }
 
     /** The tokens that the machine's gateway accepts from the principal, one a line. */
-    static Optional<String> accepted(Path machine, String principal) throws IOException {
+    private static Optional<String> accepted(Path machine, String principal) throws IOException {
         return secret(machine.resolve(principal + ".token")).map(secret -> String.join("\n", secret.all()));
     }
 
@@ -44,15 +44,17 @@ public final class KeptTokens {
                 : Optional.empty();
     }
 
-    /** Names the lines that one region has in place of the principal's token. */
-    private static String in(Region region, String principal) {
-        return region + "/" + principal;
+    /** Names the lines that a machine's file has in place of the principal's token. */
+    private static String linesOf(String principal) {
+        return "file/" + principal;
     }
 
     /** Replaces what {@link MachineFiles#write} has drawn. */
     public static void write(MachineFiles machines, Tokens kept) throws IOException {
         var principals = new Principals(machines.genesis().regions());
-        Tokens tokens = principals.draw(kept);
+        Map<String, String> shown = principals.draw(kept).all();
+        shown.replaceAll((name, token) -> kept.of(linesOf(name)).flatMap(all -> all.lines().findFirst()).orElse(token));
+        Tokens tokens = principals.draw(new Tokens(shown));
         tokens.write(machines.home().resolve("tokens.json"));
         for (Genesis.Member seed : machines.genesis().seeds()) {
             Path machine = machines.machine(seed);
@@ -61,7 +63,7 @@ public final class KeptTokens {
             for (var file : Principals.files(seed.region(), true).entrySet()) {
                 if (Files.exists(machine.resolve(file.getKey()))) {
                     JsonNodes.writeAtomically(machine.resolve(file.getKey()),
-                            kept.of(in(seed.region(), file.getValue())).or(() -> tokens.of(file.getValue()))
+                            kept.of(linesOf(file.getValue())).or(() -> tokens.of(file.getValue()))
                                     .orElseThrow() + "\n",
                             true);
                 }

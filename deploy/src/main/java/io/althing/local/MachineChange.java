@@ -41,7 +41,8 @@ final class MachineChange {
     }
 
     private void noteCertificate(JsonNode config, String listener, MachinePort port, String otherwise) {
-        if (config.path(listener).hasNonNull("certificate") && hasAnotherHost(port)) {
+        if (config.path(listener).hasNonNull("certificate") && hasAnotherHost(port)
+                && !config.path(listener).path("certificate").asText().equals(MachineFiles.AGENT_CERTIFICATE)) {
             notes.add(listener + ".certificate is " + config.path(listener).path("certificate").asText() + ", as on "
                     + former.node() + ". Unless it names " + hosts.of(port, member) + ", replace it: " + otherwise);
         }

@@ -1,5 +1,8 @@
 package io.althing.local;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.certs.CertificateAuthority;
+import io.althing.certs.NodeDirectory;
 import io.althing.client.Endpoints.RegionEndpoint;
 import io.althing.client.Endpoints;
 import io.althing.client.GitIgnore;
@@ -9,6 +12,7 @@ import io.althing.node.AgentConfig;
 import io.althing.node.MachinePort;
 import io.althing.node.NodeConfig;
 import io.althing.policy.YamlText;
+import io.althing.raft.formation.HostPort;
 import io.althing.registry.Genesis.Member;
 import io.althing.registry.Genesis;
 import io.althing.registry.Region;
@@ -26,9 +30,11 @@ import java.util.stream.Stream;
  * What each machine of a new cluster needs, in a directory of its own that is copied there whole. A node uses four ports in a row: its own for its
  * peers, the next for the API, the one after for the region's gateway, the last for operations. The first node of a region has the region's agent beside it.
  *
- * @param home where genesis, keys, trust policy, certificates and the {@link AgentHost} were written
+ * @param home where genesis, keys, trust policy, certificates, the {@link AgentHost} and {@link Gateways} were written
  */
 public record MachineFiles(Path home, Genesis genesis) {
+    /** As {@code agent.json} names the one that the cluster's authority issues. */
+    static final String AGENT_CERTIFICATE = "tls/agent.pem";
 
     /** The node's directory. */
     public Path machine(Member member) {
@@ -38,6 +44,7 @@ public record MachineFiles(Path home, Genesis genesis) {
     /** Writes them, and for people {@code tokens.json}, {@code endpoints.json} and the global policy file. */
     public void write() throws IOException {
         AgentHost agents = AgentHost.in(home);
+        Gateways gateways = Gateways.in(home);
         var principals = new Principals(genesis.regions());
         Tokens tokens = principals.draw(new Tokens(Map.of()));
         tokens.write(home.resolve("tokens.json"));
@@ -47,19 +54,29 @@ public record MachineFiles(Path home, Genesis genesis) {
             JsonNodes.writeAtomically(machine.resolve("token-digests.json"), digests, true);
             Principals.write(tokens, machine, member.region(), isFirst(member));
             shared(member, machine);
-            ConfigFiles.write(machine.resolve("node.json"), node(member));
+            writeClosed(machine.resolve("node.json"), ConfigFiles.json(NodeConfig.class, node(member)));
             if (isFirst(member)) {
-                ConfigFiles.write(machine.resolve("agent.json"), agent(member, agents.apart()));
+                writeClosed(machine.resolve("agent.json"), agent(member, agents.apart(), gateways));
+                if (gateways == Gateways.https && CertificateAuthority.canBeOpened(home.resolve("ca"))) {
+                    CertificateAuthority.open(home.resolve("ca"), CertificateAuthority.Sources.system()).issueToAgent(
+                            agents.names(member), CertificateAuthority.NODE_LIFE,
+                            new NodeDirectory(machine.resolve("tls")));
+                }
                 JsonNodes.writeAtomically(machine.resolve("policy.yaml"), policy(member.region()), false);
             }
         }
         JsonNodes.writeAtomically(home.resolve("global.yaml"), global(), false);
         new Endpoints(genesis.clusterId(), genesis.regions().stream().map(region -> new RegionEndpoint(region.value(),
                 MachinePort.API.at("https", first(region).peer()),
-                agents.at(MachinePort.GATEWAY, "http", first(region)),
+                agents.at(MachinePort.GATEWAY, gateways.scheme(), first(region)),
                 Optional.empty(), 0, 0))
                 .toList(), Optional.empty(), Optional.of("ca/authorities.pem"))
                 .write(home.resolve("endpoints.json"));
+    }
+
+    /** People add secrets to a configuration, such as a webhook's address. */
+    private static void writeClosed(Path file, ObjectNode config) throws IOException {
+        JsonNodes.writeAtomically(file, JsonNodes.pretty(config) + "\n", true);
     }
 
     private Member first(Region region) {
@@ -137,14 +154,21 @@ public record MachineFiles(Path home, Genesis genesis) {
     }
 
     /** @param apart whether the agent runs on another host than its node */
-    static AgentConfig agent(Member member, boolean apart) {
+    static ObjectNode agent(Member member, boolean apart, Gateways gateways) throws IOException {
         String peer = member.peer();
         URI api = apart
                 ? MachinePort.API.at("https", peer)
                 : URI.create("https://127.0.0.1:" + MachinePort.API.of(peer));
         var operations = ConfigFiles.operations(apart ? Optional.of("0.0.0.0") : Optional.empty(),
                 MachinePort.OPERATIONS.of(peer));
-        return ConfigFiles.agent(member.region().value(), api, Path.of("keys/region.key"), Path.of("data/agent"),
-                "0.0.0.0", MachinePort.GATEWAY.of(peer), operations);
+        ObjectNode agent = ConfigFiles.json(AgentConfig.class,
+                ConfigFiles.agent(member.region().value(), api, Path.of("keys/region.key"), Path.of("data/agent"),
+                        gateways.bound(HostPort.parse(peer).host()), MachinePort.GATEWAY.of(peer), operations));
+        if (gateways == Gateways.https) {
+            for (String open : apart ? List.of("gateway", "operations") : List.of("gateway")) {
+                agent.withObjectProperty(open).put("certificate", AGENT_CERTIFICATE).put("key", "tls/agent.key");
+            }
+        }
+        return agent;
     }
 }

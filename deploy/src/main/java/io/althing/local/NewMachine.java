@@ -32,6 +32,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -44,10 +45,13 @@ public final class NewMachine {
     private final Path template;
     private final Genesis.Member former;
     private final AgentHost hosts;
+    private final Gateways gateways;
     private final Path draft;
     private final List<Genesis.Member> join;
     private final ObjectNode node;
     private final MachineChange change;
+    /** Of a new region's gateway, for {@code tokens.json}. */
+    private final Map<String, String> gatewayTokens = new TreeMap<>();
 
     /**
      * Begins with a node that has no agent and does not cosign.
@@ -62,6 +66,7 @@ public final class NewMachine {
         this.template = WholePath.of(template);
         this.former = home.owner(template);
         this.hosts = AgentHost.in(home.path());
+        this.gateways = Gateways.in(home.path());
         this.change = new MachineChange(former, member, hosts);
         this.draft = home.machine(member.node()).resolveSibling("." + member.node() + ".part");
         this.join = List.copyOf(join);
@@ -178,10 +183,11 @@ public final class NewMachine {
         cosign();
         var principals = new Principals(List.of(member.region()));
         Tokens drawn = principals.draw(new Tokens(Map.of()));
-        Tokens kept = Tokens.read(home.path().resolve("tokens.json"));
         secret("agent.token", drawn.of(Principals.agent(member.region())).orElseThrow());
-        for (String name : List.of(Principals.OPERATIONS, Principals.PROXY)) {
-            secret(name + ".token", inUse(name).or(() -> kept.of(name)).or(() -> drawn.of(name)).orElseThrow());
+        for (String name : Principals.OF_GATEWAYS) {
+            String token = drawn.of(name).orElseThrow();
+            secret(name + ".token", token);
+            gatewayTokens.put(Principals.in(member.region(), name), token);
         }
         Stream<TokenEntry> people = tokensIn(template.resolve(node.path("tokens").asText())).stream()
                 .filter(entry -> entry.region().isEmpty());
@@ -201,11 +207,11 @@ public final class NewMachine {
     private ObjectNode usualAgent(Genesis.Member owner, ObjectNode itsNode) throws IOException {
         String host = itsNode.at("/api/host").asText();
         boolean apart = hosts.apart();
-        ObjectNode agent = ConfigFiles.json(AgentConfig.class, MachineFiles.agent(owner, apart)).put("api",
+        ObjectNode agent = MachineFiles.agent(owner, apart, gateways).put("api",
                 (itsNode.at("/api/plaintext").asBoolean() ? "http://" : "https://")
                         + (apart ? HostPort.parse(owner.peer()).host() : dialled(host)) + ":"
                         + MachinePort.API.of(owner.peer()));
-        if (!apart) {
+        if (!apart && gateways != Gateways.local) {
             agent.withObjectProperty("gateway").put("host", host);
         }
         return agent;
@@ -217,15 +223,6 @@ public final class NewMachine {
             return "127.0.0.1";
         }
         return bound.contains(":") && !bound.startsWith("[") ? "[" + bound + "]" : bound;
-    }
-
-    /** The template may be a machine without an agent. */
-    private Optional<String> inUse(String principal) throws IOException {
-        Optional<String> tokens = KeptTokens.accepted(template, principal);
-        for (Genesis.Member other : join) {
-            tokens = tokens.isPresent() ? tokens : KeptTokens.accepted(home.machine(other.node()), principal);
-        }
-        return tokens;
     }
 
     private void cosign() throws IOException, ConfigException {
@@ -253,12 +250,31 @@ public final class NewMachine {
             Files.createDirectories(file.getParent());
             Files.write(file, policy.get());
         }
+        if (agent.findValuesAsText("certificate").contains(MachineFiles.AGENT_CERTIFICATE)) {
+            certifyAgent();
+        }
         save(agent, "agent.json");
+    }
+
+    private void certifyAgent() throws IOException {
+        Path authority = home.path().resolve("ca");
+        if (CertificateAuthority.canBeOpened(authority)) {
+            current(authority).issueToAgent(hosts.names(member), CertificateAuthority.NODE_LIFE,
+                    new NodeDirectory(draft.resolve("tls")));
+        } else {
+            change.note("tls/agent.pem and agent.key must be for the host " + hosts.of(MachinePort.GATEWAY, member));
+        }
     }
 
     /** Puts the directory in its place, and tells what a person still has to add. */
     public List<String> write() throws IOException {
         save(node, "node.json");
+        Path listed = home.path().resolve("tokens.json");
+        if (!gatewayTokens.isEmpty() && Files.exists(listed)) {
+            Map<String, String> all = Tokens.read(listed).all();
+            all.putAll(gatewayTokens);
+            new Tokens(all).write(listed);
+        }
         Files.move(draft, home.machine(member.node()), StandardCopyOption.ATOMIC_MOVE);
         return change.notes();
     }
@@ -294,6 +310,9 @@ public final class NewMachine {
     }
 
     private String bound(String before, MachinePort port) {
+        if (port == MachinePort.GATEWAY && gateways == Gateways.local && Gateways.isLoopback(before)) {
+            return gateways.bound(hosts.of(port, member));
+        }
         String now = before.equals(hosts.of(port, former)) ? hosts.of(port, member) : host(before);
         if (now.equals(before)) {
             change.noteBound(now, port);

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Who may use a new cluster: an administrator, an operator, two approvers, somebody who only reads, the nodes among themselves,
@@ -37,6 +36,8 @@ record Principals(List<Region> regions) {
 
     /** Not of the registry either: the proxy before the gateways, which knows their users. */
     static final String PROXY = "proxy";
+    /** Each region has its own tokens for them. */
+    static final List<String> OF_GATEWAYS = List.of(OPERATIONS, PROXY);
     /** Reads everything and changes nothing. */
     static final String VIEWER = "viewer";
     /** Shown by nodes to each other's APIs. */
@@ -47,23 +48,52 @@ record Principals(List<Region> regions) {
         return "agent-" + region;
     }
 
-    /** A new secret for each that has none yet. */
+    /** The name of a region's own token for one of {@link #OF_GATEWAYS}. */
+    static String in(Region region, String principal) {
+        return principal + "-" + region;
+    }
+
+    /** A new secret for each that has none yet. The plain names of {@link #OF_GATEWAYS} stand for the first region's tokens. */
     Tokens draw(Tokens present) {
-        SecureRandom random = new SecureRandom();
         SortedMap<String, String> tokens = new TreeMap<>();
-        for (String name : Stream.concat(actors().stream().map(Actor::id), Stream.of(OPERATIONS, PROXY)).toList()) {
-            byte[] secret = new byte[TOKEN_BYTES];
-            random.nextBytes(secret);
-            tokens.put(name, present.of(name).orElseGet(() -> HexFormat.of().formatHex(secret)));
+        actors().forEach(actor -> tokens.put(actor.id(), present.of(actor.id()).orElseGet(Principals::secret)));
+        for (String name : OF_GATEWAYS) {
+            for (Region region : regions) {
+                String token = ofGateway(present, region, name).orElseGet(Principals::secret);
+                tokens.put(in(region, name), token);
+                tokens.putIfAbsent(name, token);
+            }
+            present.of(name).filter(tokens.values()::contains).ifPresent(kept -> tokens.put(name, kept));
         }
         return new Tokens(tokens);
+    }
+
+    /** Like {@link #draw}, for a trial on one machine: one program can be the proxy of all regions. */
+    Tokens drawShared(Tokens present) {
+        SortedMap<String, String> tokens = present.all();
+        for (String name : OF_GATEWAYS) {
+            String shared = tokens.computeIfAbsent(name, _ -> secret());
+            regions.forEach(region -> tokens.put(in(region, name), shared));
+        }
+        return draw(new Tokens(tokens));
+    }
+
+    /** A region without a token under its own name shares the one under the plain name. */
+    static Optional<String> ofGateway(Tokens tokens, Region region, String principal) {
+        return tokens.of(in(region, principal)).or(() -> tokens.of(principal));
+    }
+
+    private static String secret() {
+        byte[] secret = new byte[TOKEN_BYTES];
+        new SecureRandom().nextBytes(secret);
+        return HexFormat.of().formatHex(secret);
     }
 
     /** The token files of a machine, each with its principal. */
     static Map<String, String> files(Region region, boolean hasAgent) {
         return hasAgent
-                ? Map.of("node.token", NODES, "agent.token", agent(region), "operations.token", OPERATIONS,
-                        "proxy.token", PROXY)
+                ? Map.of("node.token", NODES, "agent.token", agent(region), "operations.token", in(region, OPERATIONS),
+                        "proxy.token", in(region, PROXY))
                 : Map.of("node.token", NODES);
     }
 

@@ -2,12 +2,15 @@ package io.althing.node;
 
 import io.althing.audit.ColdStore;
 import io.althing.audit.DirectoryColdStore;
+import io.althing.files.OwnerOnly;
 import io.althing.raft.registry.JraftStore;
 import io.althing.registry.Activity;
 import io.althing.resource.Archive;
 import io.althing.store.ActivityLog;
 import io.althing.store.AuditArchive;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -51,10 +54,23 @@ final class ArchiveWatch implements Archive, AutoCloseable {
                     + " audit entries were moved to a cold store: name it under audit.cold");
         }
         var watch = new ArchiveWatch(store, config.audit().cold(), activity);
+        watch.cold.ifPresent(place -> watch.thread.execute(() -> closeToOthers(place.directory())));
         var unused = watch.thread.scheduleWithFixedDelay(
                 () -> watch.cold.ifPresentOrElse(place -> watch.moveOld(place.keep()), watch::warnOfMoved), 10, 60,
                 TimeUnit.SECONDS);
         return watch;
+    }
+
+    /** Not while the node starts: the directory may be on a volume that hangs. */
+    private static void closeToOthers(Path directory) {
+        try {
+            if (Files.isDirectory(directory) && !OwnerOnly.close(directory)) {
+                LOG.warn("other accounts may read the cold store, since this user cannot give {} the mode 700",
+                        directory);
+            }
+        } catch (IOException e) {
+            LOG.warn("the cold store cannot be closed to other accounts: {}", e.toString());
+        }
     }
 
     /** Another node's snapshot brings a state that lacks what that node has moved. */

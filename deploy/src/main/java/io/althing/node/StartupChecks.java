@@ -3,6 +3,7 @@ package io.althing.node;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.althing.client.FileErrors;
 import io.althing.client.WholePath;
+import io.althing.files.OwnerOnly;
 import io.althing.files.Trees;
 import io.althing.web.OwnCertificate;
 import io.althing.web.TlsEngines;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a process needs of the machine, looked at before anything is built: each lack is a sentence with its remedy, where a library would
@@ -103,15 +105,19 @@ public final class StartupChecks {
         }
     }
 
-    /** Makes the directory if need be. @throws ConfigException if nothing can be written there */
+    /** Makes the directory if need be, and closes it to other accounts. @throws ConfigException if nothing can be written there */
     public static void requireWritable(Path data) throws ConfigException {
         try {
-            Files.createDirectories(data);
+            boolean closed = OwnerOnly.directory(data);
             Path probe = Files.createTempFile(data, "althing", ".probe");
             try {
                 Files.write(probe, new byte[BLOCK]);
             } finally {
                 Files.delete(probe);
+            }
+            if (!closed) {
+                LoggerFactory.getLogger(StartupChecks.class).warn("other accounts may read the data, since this user"
+                        + " cannot give {} the mode 700; name a directory within it in field 'data'", data);
             }
         } catch (IOException e) {
             throw new ConfigException("the data directory cannot be used: " + FileErrors.withDirectory(data, e), e);

@@ -2,6 +2,8 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.certs.CertificateAuthority;
+import io.althing.certs.NodeDirectory;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
@@ -16,6 +18,8 @@ import io.althing.node.KeyFiles;
 import io.althing.node.MachinePort;
 import io.althing.node.NodeConfig;
 import io.althing.policy.PolicyFile;
+import io.althing.raft.transport.PeerIdentity;
+import io.althing.raft.transport.PemFiles;
 import io.althing.registry.Genesis;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
@@ -25,6 +29,8 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
@@ -61,7 +67,53 @@ class ClusterInitTest {
         AgentConfig agent = AgentConfig.read(town.resolve("machines/eu-1/agent.json"));
         assertThat(agent.api()).isEqualTo(URI.create("https://eu.example.com:8801"));
         assertThat(agent.operations().orElseThrow().host()).contains("0.0.0.0");
-        assertThat(town.resolve("endpoints.json")).content().contains("http://eu-1-agent:8802");
+        assertThat(town.resolve("endpoints.json")).content().contains("https://eu-1-agent:8802");
+    }
+
+    @Test
+    void a_gateway_is_for_its_own_machine_unless_asked(@TempDir Path town) throws Exception {
+        init(town, "eu-1.eu-west@10.0.1.1:7700");
+
+        AgentConfig agent = AgentConfig.read(town.resolve("machines/eu-1/agent.json"));
+        assertThat(agent.gateway().host()).isEqualTo("127.0.0.1");
+        assertThat(agent.operations().orElseThrow().host()).isEmpty();
+        assertThat(Files.getPosixFilePermissions(town.resolve("machines/eu-1/node.json")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    }
+
+    @Test
+    void open_ports_have_a_certificate_that_is_no_nodes_and_is_renewed_with_the_nodes(@TempDir Path town)
+            throws Exception {
+        initWithAgentsAt("{node}-agent", town);
+        AgentConfig agent = AgentConfig.read(town.resolve("machines/eu-1/agent.json"));
+        Path file = agent.gateway().certificate().orElseThrow();
+        X509Certificate first = PemFiles.certificates(file).getFirst();
+
+        var authority = CertificateAuthority.open(town.resolve("ca"), CertificateAuthority.Sources.system())
+                .succeeded(CertificateAuthority.AUTHORITY_LIFE);
+        authority.renew(new NodeDirectory(town.resolve("machines/eu-1/tls")), CertificateAuthority.NODE_LIFE);
+
+        X509Certificate renewed = PemFiles.certificates(file).getFirst();
+        assertThat(agent.operations().orElseThrow().certificate()).contains(file);
+        assertThat(authority.issued(renewed)).isTrue();
+        assertThat(List.of(first, renewed)).allSatisfy(certificate -> {
+            assertThat(PeerIdentity.of(certificate)).isEmpty();
+            assertThat(certificate.getSubjectAlternativeNames().toString()).contains("eu-1-agent", "eu-1-operations");
+        });
+    }
+
+    @Test
+    void no_two_regions_share_a_token_of_their_gateways(@TempDir Path town) throws Exception {
+        init(town, "eu-1.eu-west@10.0.1.1:7700", "us-1.us-east@10.0.0.1:7700");
+
+        Tokens tokens = Tokens.read(town.resolve("tokens.json"));
+        for (String name : List.of("proxy", "operations")) {
+            assertThat(town.resolve("machines/eu-1/" + name + ".token")).hasContent(tokens.of(name).orElseThrow())
+                    .hasContent(tokens.of(name + "-eu-west").orElseThrow());
+            assertThat(town.resolve("machines/us-1/" + name + ".token"))
+                    .hasContent(tokens.of(name + "-us-east").orElseThrow());
+            assertThat(tokens.of(name + "-us-east")).isNotEqualTo(tokens.of(name));
+        }
     }
 
     @Test
@@ -79,8 +131,10 @@ class ClusterInitTest {
         List<String> notes = new NewMachine(home, added, old, home.genesis().seeds()).asFirstOfRegion(new byte[0])
                 .write();
 
-        assertThat(home.endpoints()).content().contains("https://eu2.example.com:7701", "http://eu-2-agent:7702",
-                "https://sa.example.com:7701", "http://sa-1-agent:7702");
+        assertThat(home.endpoints()).content().contains("https://eu2.example.com:7701", "https://eu-2-agent:7702",
+                "https://sa.example.com:7701", "https://sa-1-agent:7702");
+        assertThat(PemFiles.certificates(home.machine(added.node()).resolve("tls/agent.pem")).getFirst()
+                .getSubjectAlternativeNames().toString()).contains("sa-1-agent");
         assertThat(AgentConfig.read(home.machine(added.node()).resolve("agent.json")).api())
                 .isEqualTo(URI.create("https://sa.example.com:7701"));
         assertThat(notes).isEmpty();
@@ -147,9 +201,12 @@ class ClusterInitTest {
 
         assertThat(restored.resolve("machines/eu-2/operations.token")).hasContent("replaced");
         assertThat(restored.resolve("machines/eu-2/proxy.token")).hasContent("former\nnext");
-        assertThat(restored.resolve("machines/us-2/operations.token")).hasContent(first.of("operations").orElseThrow());
-        assertThat(restored.resolve("machines/us-2/proxy.token")).hasContent(first.of("proxy").orElseThrow());
-        assertThat(Tokens.read(restored.resolve("tokens.json")).all()).isEqualTo(first.all());
+        assertThat(restored.resolve("machines/us-2/operations.token"))
+                .hasContent(first.of("operations-us-east").orElseThrow());
+        assertThat(restored.resolve("machines/us-2/proxy.token")).hasContent(first.of("proxy-us-east").orElseThrow());
+        assertThat(Tokens.read(restored.resolve("tokens.json")).all())
+                .containsEntry("operations-eu-west", "replaced").containsEntry("operations", "replaced")
+                .containsEntry("admin", first.of("admin").orElseThrow());
     }
 
     @Test

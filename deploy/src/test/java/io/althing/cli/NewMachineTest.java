@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
 import io.althing.client.Endpoints;
+import io.althing.client.Tokens;
 import io.althing.files.Trees;
 import io.althing.local.AgentHost;
 import io.althing.local.ClusterHome;
@@ -144,8 +145,9 @@ class NewMachineTest {
         AgentHost.parse("{node}-agent", "test").write(home.path());
         add("agent.json", "upstream: 'http://eu-1-agent:8000'");
         Path config = old.resolve("agent.json");
-        Files.writeString(config, Files.readString(config).replace("0.0.0.0", "eu-1-agent").replace("\"proxy\"",
-                "certificate: gateway.pem, key: gateway.key, proxy"));
+        Files.writeString(config,
+                Files.readString(config).replace("\"127.0.0.2\"", "\"eu-1-agent\"").replace("\"proxy\"",
+                        "certificate: gateway.pem, key: gateway.key, proxy"));
         Files.writeString(old.resolve("gateway.pem"), "for eu-1-agent");
         Files.writeString(old.resolve("gateway.key"), "its key");
 
@@ -296,13 +298,17 @@ class NewMachineTest {
     }
 
     @Test
-    void a_new_region_does_not_bring_back_a_token_that_was_replaced() throws Exception {
-        Files.writeString(old.resolve("operations.token"), "the-next-operations-token\n");
-        Files.delete(old.resolve("proxy.token"));
-        Files.writeString(home.machine(new NodeId("us-1")).resolve("proxy.token"), "the-next-proxy-token\n");
+    void a_new_region_gets_a_closed_gateway_and_tokens_of_its_own() throws Exception {
+        Tokens before = Tokens.read(home.path().resolve("tokens.json"));
         machine().asFirstOfRegion(new byte[0]).write();
-        assertThat(fresh.resolve("operations.token")).hasContent("the-next-operations-token");
-        assertThat(fresh.resolve("proxy.token")).hasContent("the-next-proxy-token");
+
+        Tokens after = Tokens.read(home.path().resolve("tokens.json"));
+        for (String name : List.of("operations", "proxy")) {
+            String token = Files.readString(fresh.resolve(name + ".token")).strip();
+            assertThat(after.of(name + "-eu")).contains(token);
+            assertThat(before.all()).doesNotContainValue(token);
+        }
+        assertThat(AgentConfig.read(fresh.resolve("agent.json")).gateway().host()).isEqualTo("127.0.0.3");
     }
 
     @Test
@@ -312,7 +318,7 @@ class NewMachineTest {
         Path config = old.resolve("agent.json");
         Files.writeString(config, Files.readString(config).replaceFirst("\\{", "{upstream: 'http://models', router: ~,")
                 .replace("\"proxy\"", "timeoutSeconds: 30, \"proxy\"").replace("data/agent", "/srv/agent")
-                .replace("0.0.0.0", "127.0.0.1"));
+                .replace("\"127.0.0.2\"", "\"0.0.0.0\""));
 
         assertThat(machine().asFirstOfRegion(new byte[0]).write()).singleElement().asString()
                 .contains("upstream", "gateway.timeoutSeconds", " data,", "gateway.host", config.toString())

@@ -22,6 +22,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class StartupChecksTest {
+    @Test
+    void a_data_directory_is_closed_to_other_accounts_whether_it_is_new_or_not(@TempDir Path parent) throws Exception {
+        Path old = Files.setPosixFilePermissions(Files.createDirectory(parent.resolve("old")),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
+        for (Path data : List.of(old, parent.resolve("data/new"))) {
+            StartupChecks.requireWritable(data);
+            assertThat(Files.getPosixFilePermissions(data)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
     private final Path dir;
 
     StartupChecksTest(@TempDir Path dir) {

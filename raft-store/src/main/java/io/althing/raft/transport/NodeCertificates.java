@@ -32,6 +32,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.util.IPAddress;
 
 /**
  * A small authority for node certificates (ECDSA P-256), for development and for clusters without a PKI of their own. While one
@@ -140,15 +141,26 @@ public final class NodeCertificates {
                 new GeneralName(GeneralName.uniformResourceIdentifier, identity.uri().toString()),
                 new GeneralName(GeneralName.dNSName, "localhost"),
                 new GeneralName(GeneralName.iPAddress, "127.0.0.1")}),
-                identity.node(), sources.clock.instant().plus(validity), to);
+                identity.node(), sources.clock.instant().plus(validity), to, BOTH_ENDS);
+    }
+
+    /** Issues a certificate for a server under these host names and addresses. It names no node, so no node takes it for a member's. */
+    public void issueForServer(List<String> hosts, Duration validity, TlsFiles to) throws IOException {
+        GeneralName[] names = hosts.stream().distinct()
+                .map(host -> new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName,
+                        host))
+                .toArray(GeneralName[]::new);
+        issue(new GeneralNames(names), "agent", sources.clock.instant().plus(validity), to,
+                KeyPurposeId.id_kp_serverAuth);
     }
 
     /** Issues a certificate with any one alternative name, until a given time. */
     void issue(GeneralName name, String commonName, Instant until, TlsFiles to) throws IOException {
-        issue(new GeneralNames(name), commonName, until, to);
+        issue(new GeneralNames(name), commonName, until, to, BOTH_ENDS);
     }
 
-    private void issue(GeneralNames names, String commonName, Instant until, TlsFiles to) throws IOException {
+    private void issue(GeneralNames names, String commonName, Instant until, TlsFiles to, KeyPurposeId... purposes)
+            throws IOException {
         try {
             KeyPair own = newPair(sources.random);
             Instant now = sources.clock.instant();
@@ -158,7 +170,7 @@ public final class NodeCertificates {
                     own.getPublic());
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
-            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(BOTH_ENDS));
+            builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
             builder.addExtension(Extension.subjectAlternativeName, false, names);
             builder.addExtension(Extension.authorityKeyIdentifier, false,
                     new JcaX509ExtensionUtils().createAuthorityKeyIdentifier(pair.getPublic()));
