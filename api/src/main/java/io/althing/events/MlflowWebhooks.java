@@ -14,14 +14,16 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
@@ -38,15 +40,19 @@ public final class MlflowWebhooks implements AutoCloseable {
             "prompt_alias.created", "prompt_alias.deleted");
 
     private static final Logger LOG = LoggerFactory.getLogger(MlflowWebhooks.class);
+    private static final long LOOK_SECONDS = 2;
 
     private final ApiContext api;
     private final boolean anywhere;
     private final AuditEntryCodec codec = new AuditEntryCodec(new RecordJson());
-    private final Map<String, Subscription.Stored> running = new HashMap<>();
+    private final Map<String, Subscription> running = new HashMap<>();
+    private final Set<String> locked = new HashSet<>();
+    private final SealedWebhooks sealing;
     private final Semaphore changed = new Semaphore(1);
     private final RegistryStore.Registration registration;
     private final Thread thread;
     private Optional<Sender> sender = Optional.empty();
+    private String complaint = "";
 
     private record Sender(HttpClient http, Webhooks webhooks) {}
 
@@ -62,6 +68,7 @@ public final class MlflowWebhooks implements AutoCloseable {
     public MlflowWebhooks(ApiContext api, boolean anywhere) {
         this.api = api;
         this.anywhere = anywhere;
+        this.sealing = new SealedWebhooks(api);
         this.registration = api.store().onApplied(notice -> {
             if (notice.changed().contains(Table.SUBSCRIPTIONS)) {
                 changed.release();
@@ -73,14 +80,19 @@ public final class MlflowWebhooks implements AutoCloseable {
     private void watch() {
         try {
             while (true) {
-                changed.acquire();
+                // keys, the leader and the feature level change without a change of the table
+                var _ = changed.tryAcquire(LOOK_SECONDS, TimeUnit.SECONDS);
                 try {
-                    follow(read(state -> state.all(Table.SUBSCRIPTIONS, "")).stream()
-                            .filter(stored -> stored.subscription().active()).toList());
+                    List<Subscription.Stored> all = read(state -> state.all(Table.SUBSCRIPTIONS, ""));
+                    follow(all.stream().map(Subscription.Stored::subscription).filter(Subscription::active)
+                            .map(sealing::opened).filter(this::isUsable).toList());
+                    sealing.renew(all);
+                    complaint = "";
                 } catch (RuntimeException e) {
-                    LOG.info("MLflow's webhooks cannot be read; trying again in a second: {}", e.toString());
-                    Thread.sleep(Duration.ofSeconds(1));
-                    changed.release();
+                    if (!complaint.equals(e.toString())) {
+                        complaint = e.toString();
+                        LOG.info("MLflow's webhooks cannot be read or encrypted now; trying again: {}", complaint);
+                    }
                 }
             }
         } catch (InterruptedException stopped) {
@@ -88,19 +100,30 @@ public final class MlflowWebhooks implements AutoCloseable {
         }
     }
 
-    private void follow(List<Subscription.Stored> active) {
+    private boolean isUsable(Subscription opened) {
+        if (opened.isReadable()) {
+            locked.remove(opened.id());
+        } else if (locked.add(opened.id())) {
+            LOG.warn(
+                    "{} is encrypted with a key that this node lacks, and hears nothing while this node leads; give the"
+                            + " node the cluster's current keys/log.key, or set the webhook's url and secret again",
+                    opened);
+        }
+        return opened.isReadable();
+    }
+
+    private void follow(List<Subscription> active) {
         for (String id : List.copyOf(running.keySet())) {
-            if (active.stream().noneMatch(stored -> stored.subscription().id().equals(id))) {
+            if (active.stream().noneMatch(webhook -> webhook.id().equals(id))) {
                 running.remove(id);
                 sender().webhooks().remove(Subscription.receiver(id));
             }
         }
-        for (Subscription.Stored stored : active) {
-            Subscription subscription = stored.subscription();
-            if (!stored.equals(running.get(subscription.id()))) {
+        for (Subscription subscription : active) {
+            if (!subscription.equals(running.get(subscription.id()))) {
                 sender().webhooks().put(webhook(subscription),
                         (index, entry) -> letters(subscription.id(), index, codec.read(entry)));
-                running.put(subscription.id(), stored);
+                running.put(subscription.id(), subscription);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.althing.http;
 
+import io.althing.keys.SealingKeys;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.security.Authenticator;
@@ -15,7 +16,8 @@ import java.util.function.Supplier;
  * @param region the region this node stands in
  * @param ids makes ULIDs; called from any thread
  * @param meters where figures are kept and scraped from
+ * @param secrets the keys of the registry's secrets; they change with the audit log's key
  */
 public record ApiContext(RegistryStore store, Region region, NodeId node, Authenticator authenticator,
         InstantSource clock, Supplier<String> ids, Wire wire, Settings settings, PrometheusMeterRegistry meters,
-        ActivityLog activity) {}
+        ActivityLog activity, Supplier<SealingKeys> secrets) {}

@@ -63,9 +63,9 @@ public final class Call {
         return actor;
     }
 
-    /** Whether the request was made with the issued token that has this digest. */
+    /** Whether the request was made with the token that has this digest. */
     public boolean madeWith(Sha256 digest) {
-        return token.digest().equals(Optional.of(digest));
+        return token.is(digest);
     }
 
     /** A segment of the path. */

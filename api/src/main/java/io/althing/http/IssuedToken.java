@@ -10,27 +10,34 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * The token of a request, if the registry issued it. A node admits it by what it has applied, which may be old, so the token is looked up again in
+ * The token of a request, if the registry can revoke it. A node admits it by what it has applied, which may be old, so the token is looked up again in
  * the state that the request works on.
  *
+ * @param digest if the registry issued it
+ * @param ofFile its digest, if the node's file has it
  * @param admitted whom it stood for when the request came
  */
-public record IssuedToken(Optional<Sha256> digest, Actor admitted) {
+public record IssuedToken(Optional<Sha256> digest, Optional<Sha256> ofFile, Actor admitted) {
     private static final String KEY = "althing.issued-token";
 
     static void keep(RoutingContext context, Judgement.Known caller) {
-        context.put(KEY, new IssuedToken(caller.issued(), caller.actor()));
+        context.put(KEY, new IssuedToken(caller.issued(), caller.ofFile(), caller.actor()));
     }
 
     /** Of a request whose caller was judged. */
     public static IssuedToken of(RoutingContext context) {
-        return context.get(KEY, new IssuedToken(Optional.empty(), Actor.anonymous()));
+        return context.get(KEY, new IssuedToken(Optional.empty(), Optional.empty(), Actor.anonymous()));
     }
 
-    /** Whether the state lacks the token, or has it issued anew with another holder or other rights. */
+    public boolean is(Sha256 other) {
+        return digest.or(() -> ofFile).equals(Optional.of(other));
+    }
+
+    /** Whether the state has revoked the token, or has it issued anew with another holder or other rights. */
     public boolean revokedIn(RegistryState state) {
         return digest.filter(token -> state.get(Table.TOKENS, token.value()).map(AccessToken::actor)
-                .filter(admitted::equals).isEmpty()).isPresent();
+                .filter(admitted::equals).isEmpty()).isPresent()
+                || ofFile.flatMap(token -> state.get(Table.REVOKED_TOKENS, token.value())).isPresent();
     }
 
     /** What a request with a revoked token fails with. */

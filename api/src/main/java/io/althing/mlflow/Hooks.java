@@ -2,6 +2,7 @@ package io.althing.mlflow;
 
 import io.althing.audit.json.Json;
 import io.althing.events.MlflowWebhooks;
+import io.althing.events.SealedWebhooks;
 import io.althing.http.ApiContext;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Subscription;
@@ -22,10 +23,12 @@ final class Hooks {
 
     private final ApiContext api;
     private final MlflowWebhooks deliveries;
+    private final SealedWebhooks sealing;
 
     Hooks(ApiContext api, MlflowWebhooks deliveries) {
         this.api = api;
         this.deliveries = deliveries;
+        this.sealing = new SealedWebhooks(api);
     }
 
     /** A webhook that equals a recent one is a retry. */
@@ -33,23 +36,24 @@ final class Hooks {
         exchange.call().requireAdmin();
         Fields fields = exchange.fields();
         Function<String, Subscription> withId = id -> changed(fields,
-                new Subscription(id, fields.required("name"), "", "", List.of(), Optional.empty(), true));
+                new Subscription(id, fields.required("name"), "", "", List.of(), Optional.empty(), true), true);
         Subscription fresh = withId.apply(MlflowWebhooks.uuid(api.ids().get()));
         Instant recent = api.clock().instant().minus(Registrations.RETRIES);
-        return exchange.read(view -> view.state().all(Table.SUBSCRIPTIONS, "")).compose(all -> all.stream()
-                .filter(stored -> stored.createdAt().isAfter(recent)
-                        && stored.subscription().equals(withId.apply(stored.subscription().id())))
-                .findFirst()
-                .map(same -> Future.succeededFuture(one(same))).orElseGet(() -> put(exchange, fresh, 0)));
+        return exchange.read(view -> view.state().all(Table.SUBSCRIPTIONS, ""))
+                .compose(all -> all.stream().map(this::opened)
+                        .filter(stored -> stored.createdAt().isAfter(recent)
+                                && stored.subscription().equals(withId.apply(stored.subscription().id())))
+                        .findFirst()
+                        .map(same -> Future.succeededFuture(one(same))).orElseGet(() -> put(exchange, fresh, 0)));
     }
 
     Future<Json> update(Exchange exchange) {
         return exchange.untilCurrent(() -> named(exchange).compose(
-                stored -> put(exchange, changed(exchange.fields(), stored.subscription()), stored.revision())));
+                stored -> put(exchange, changed(exchange.fields(), stored.subscription(), false), stored.revision())));
     }
 
     private Future<Json> put(Exchange exchange, Subscription next, long revision) {
-        String host = host(next.url());
+        String host = next.isReadable() || revision == 0 ? host(next.url()) : "";
         Future<Optional<String>> checked = exchange.fields().text("url").isPresent()
                 ? exchange.call().aside(() -> deliveries.refusal(next))
                 : Future.succeededFuture(Optional.empty());
@@ -57,11 +61,12 @@ final class Hooks {
             if (refusal.isPresent()) {
                 throw Refusals.invalid("Invalid webhook URL: " + refusal.get());
             }
-            return exchange.write(new CatalogCommand.PutWebhook(next, host, api.store().audit().size()), revision);
+            return exchange.write(new CatalogCommand.PutWebhook(sealing.sealed(next), host, api.store().audit().size()),
+                    revision);
         }).compose(receipt -> exchange.readBack(receipt, view -> one(find(view, next.id()))));
     }
 
-    private static Subscription changed(Fields fields, Subscription old) {
+    private static Subscription changed(Fields fields, Subscription old, boolean isNew) {
         String name = fields.text("name").orElse(old.name());
         if (!NAME.matcher(name).matches()) {
             throw Refusals.invalid("Webhook name '" + name
@@ -75,13 +80,35 @@ final class Hooks {
         if (!status.matches("ACTIVE|DISABLED")) {
             throw Refusals.invalid("A webhook's status is ACTIVE or DISABLED, not " + status + ".");
         }
+        String description = fields.given("description").orElse(old.description());
+        List<String> chosen = events.isEmpty() ? old.events() : events;
+        if (!isNew && !old.isReadable()) {
+            boolean whole = fields.text("url").isPresent()
+                    && (old.secret().isEmpty() || fields.given("secret").isPresent());
+            if (!whole && (status.equals("ACTIVE") || fields.text("url").isPresent()
+                    || fields.given("secret").isPresent())) {
+                throw withheld(old);
+            }
+            if (!whole) {
+                return new Subscription(old.id(), name, description, "", chosen, old.secret(), false, old.sealed());
+            }
+        }
         Optional<String> secret = fields.given("secret").or(old::secret).filter(text -> !text.isEmpty());
         if (secret.filter(text -> !text.equals(text.strip())).isPresent()) {
             throw Refusals.invalid("A webhook's secret must not begin or end with a space or a line break.");
         }
-        return new Subscription(old.id(), name, fields.given("description").orElse(old.description()),
-                fields.text("url").orElse(old.url()),
-                events.isEmpty() ? old.events() : events, secret, status.equals("ACTIVE"));
+        String url = fields.text("url").orElse(old.url());
+        if (url.length() > Subscription.LONGEST_URL || secret.orElse("").length() > Subscription.LONGEST_SECRET) {
+            throw Refusals.invalid("A webhook's URL has at most " + Subscription.LONGEST_URL
+                    + " characters, and its secret at most " + Subscription.LONGEST_SECRET + ".");
+        }
+        return new Subscription(old.id(), name, description, url, chosen, secret, status.equals("ACTIVE"));
+    }
+
+    private static RuntimeException withheld(Subscription webhook) {
+        return Refusals.invalid("Webhook '" + webhook.name()
+                + "' comes from a cluster with other keys, so its address is"
+                + " not known here. Update it with its url" + (webhook.secret().isPresent() ? " and secret." : "."));
     }
 
     private static String event(Fields fields) {
@@ -108,7 +135,7 @@ final class Hooks {
         }
     }
 
-    static Future<Json> list(Exchange exchange) {
+    Future<Json> list(Exchange exchange) {
         exchange.call().requireAdmin();
         var ranking = new Ranking(List.of(Ranking.CREATED + " DESC"), List.of(Ranking.CREATED),
                 exchange.fields().text("page_token"), exchange.fields().pageSize(100, 1000));
@@ -121,11 +148,11 @@ final class Hooks {
         });
     }
 
-    static Future<Json> get(Exchange exchange) {
+    Future<Json> get(Exchange exchange) {
         return named(exchange).map(Hooks::one);
     }
 
-    static Future<Json> delete(Exchange exchange) {
+    Future<Json> delete(Exchange exchange) {
         return named(exchange)
                 .compose(stored -> exchange.write(new CatalogCommand.DeleteWebhook(stored.subscription().id())))
                 .map(Message.EMPTY);
@@ -134,8 +161,10 @@ final class Hooks {
     Future<Json> test(Exchange exchange) {
         Optional<String> event = exchange.fields().objects("event").stream().findFirst().map(Hooks::event);
         return named(exchange).map(Subscription.Stored::subscription)
-                .compose(webhook -> exchange.call()
-                        .aside(() -> deliveries.test(webhook, event.orElse(webhook.events().getFirst()))))
+                .compose(webhook -> webhook.isReadable()
+                        ? exchange.call()
+                                .aside(() -> deliveries.test(webhook, event.orElse(webhook.events().getFirst())))
+                        : Future.failedFuture(withheld(webhook)))
                 .map(trial -> Message.of("result", trial.status()
                         .map(status -> new Message().with("response_status", Json.number(status)).text("response_body",
                                 trial.text()))
@@ -143,14 +172,19 @@ final class Hooks {
                         .with("success", Json.bool(trial.success())).json()));
     }
 
-    private static Future<Subscription.Stored> named(Exchange exchange) {
+    private Future<Subscription.Stored> named(Exchange exchange) {
         exchange.call().requireAdmin();
         String id = exchange.call().uriPath().replaceFirst(".*?/webhooks/([^/]+).*", "$1");
         return exchange.read(view -> find(view, id));
     }
 
-    private static Subscription.Stored find(View view, String id) {
-        return view.state().get(Table.SUBSCRIPTIONS, id)
+    private Subscription.Stored opened(Subscription.Stored stored) {
+        return new Subscription.Stored(sealing.opened(stored.subscription()), stored.createdAt(), stored.updatedAt(),
+                stored.revision());
+    }
+
+    private Subscription.Stored find(View view, String id) {
+        return view.state().get(Table.SUBSCRIPTIONS, id).map(this::opened)
                 .orElseThrow(() -> Refusals.notFound("Webhook with ID " + id + " not found."));
     }
 

@@ -110,10 +110,10 @@ public final class MlflowResource implements Resource {
         json.put("DELETE " + VERSIONS + "delete-tag", Versions::deleteTag);
         json.put("POST althing/backdate", Models::backdate);
         json.put("POST webhooks", hooks::create);
-        json.put("GET webhooks", Hooks::list);
-        json.put("GET webhooks/ID", Hooks::get);
+        json.put("GET webhooks", hooks::list);
+        json.put("GET webhooks/ID", hooks::get);
         json.put("PATCH webhooks/ID", hooks::update);
-        json.put("DELETE webhooks/ID", Hooks::delete);
+        json.put("DELETE webhooks/ID", hooks::delete);
         json.put("POST webhooks/ID/test", hooks::test);
         Map<String, Function<Exchange, Future<Answer>>> all = new HashMap<>();
         json.forEach((name, operation) -> all.put(name, exchange -> operation.apply(exchange).map(Answer::ok)));

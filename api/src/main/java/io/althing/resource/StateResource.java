@@ -94,11 +94,14 @@ public final class StateResource implements Resource {
         }
         try (KeyValue.Snapshot moment = store.snapshot()) {
             StateSeal seal = seal(StateImage.head(moment).size(), local ? Duration.ZERO : COSIGNING);
+            boolean download = context.request().method().equals(HttpMethod.GET);
+            if (download) {
+                activity.record(Activity.Kind.STATE_EXPORTED, Optional.of(actor.id()),
+                        "with " + StateImage.head(moment).size() + " audit entries");
+            }
             HttpServerResponse response = context.response().setChunked(true)
                     .putHeader("Content-Type", "application/gzip").putHeader("Cache-Control", "no-store");
-            if (context.request().method().equals(HttpMethod.GET)) {
-                activity.note(Activity.Kind.STATE_EXPORTED, Optional.of(actor.id()),
-                        "with " + StateImage.head(moment).size() + " audit entries");
+            if (download) {
                 try (var out = new DataOutputStream(
                         new BufferedOutputStream(new GZIPOutputStream(new Body(response), CHUNK), CHUNK))) {
                     StateImage.write(moment, store.audit(), out);

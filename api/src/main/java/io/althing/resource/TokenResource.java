@@ -6,6 +6,7 @@ import io.althing.codec.RecordJson;
 import io.althing.http.Answer;
 import io.althing.http.ApiContext;
 import io.althing.http.Call;
+import io.althing.http.Problem;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
@@ -15,9 +16,11 @@ import io.althing.registry.Actor;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.Region;
+import io.althing.registry.RevokedToken;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.security.Pseudonym;
+import io.althing.security.TokenEntry;
 import io.althing.store.Receipt;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -25,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The tokens that all nodes know: who holds them, and what they allow. Tokens themselves never come here, only their digests. */
+/** The tokens that the registry issued, and those of this node's file: who holds them, and what they allow. Tokens themselves never come here, only their digests. */
 final class TokenResource implements Resource {
     private static final Json NOTHING = Json.array(List.of());
 
@@ -48,9 +51,47 @@ final class TokenResource implements Resource {
                     : json(wire, token));
         });
         routes.operation("issueToken", this::issue);
-        routes.operation("revokeToken", call -> call
-                .propose(new Command.RevokeToken(call.path("sha256", Sha256::new)))
-                .map(receipt -> Call.written(receipt, TagResource.gone())));
+        routes.operation("revokeToken", this::revoke);
+        routes.operation("listFileTokens", this::inFile);
+        routes.operation("listRevokedTokens", call -> Pages.of(call, Table.REVOKED_TOKENS, ""));
+    }
+
+    /** A token of this node's file. */
+    record FileToken(Sha256 sha256, String holder, Actor.Kind kind, List<Actor.Role> roles, Optional<Instant> expires,
+            Optional<Instant> revokedAt, boolean ofThisRequest) {}
+
+    private Future<Answer> inFile(Call call) {
+        call.requireAdmin();
+        return call.list(state -> api.authenticator().inFile().stream()
+                .map(entry -> new FileToken(entry.sha256(), entry.id(), entry.kind(), entry.roles(), entry.expires(),
+                        state.get(Table.REVOKED_TOKENS, entry.sha256().value()).map(RevokedToken::revokedAt),
+                        call.madeWith(entry.sha256())))
+                .toList(),
+                all -> Json.object(Map.of("items", Json.array(all.stream().map(call.wire()::json).toList()))));
+    }
+
+    private Future<Answer> revoke(Call call) {
+        Sha256 digest = call.path("sha256", Sha256::new);
+        Optional<String> named = call.query("holder");
+        if (named.filter(holder -> !Pseudonym.is(holder)).isPresent()) {
+            throw Problems.invalidField("holder", "it must be " + Pseudonym.RULE).asException();
+        }
+        boolean force = call.query("force", text -> switch (text) {
+            case "true" -> true;
+            case "false" -> false;
+            default -> throw new IllegalArgumentException("must be true or false");
+        }).orElse(false);
+        List<TokenEntry> inFile = api.authenticator().inFile();
+        var command = new Command.RevokeToken(digest, inFile.stream().filter(entry -> entry.sha256().equals(digest))
+                .findFirst().map(TokenEntry::id).or(() -> named));
+        return call.foresee(command).compose(_ -> call
+                .read(state -> new LastTokens(state, inFile, api.clock().instant()).needed(digest,
+                        call.madeWith(digest))))
+                .compose(needed -> needed.value().filter(_ -> !force)
+                        .map(why -> Future.<Receipt>failedFuture(Problem
+                                .of("last-token", 409, why + ". To revoke it all the same, add --force").asException()))
+                        .orElseGet(() -> call.propose(command)))
+                .map(receipt -> Call.written(receipt, TagResource.gone()));
     }
 
     private Json json(Wire wire, AccessToken token) {

@@ -30,6 +30,11 @@ public interface Authenticator {
         return Optional.empty();
     }
 
+    /** The tokens of this node's file, revoked or not. */
+    default List<TokenEntry> inFile() {
+        return List.of();
+    }
+
     /** Takes notice of changes since; called about once a second where blocking is allowed. */
     default void refresh() {}
 
@@ -61,6 +66,11 @@ public interface Authenticator {
             }
 
             @Override
+            public List<TokenEntry> inFile() {
+                return all.stream().flatMap(each -> each.inFile().stream()).toList();
+            }
+
+            @Override
             public void refresh() {
                 all.forEach(Authenticator::refresh);
             }
@@ -73,8 +83,13 @@ public interface Authenticator {
          * The caller is known, or is nobody and says so.
          *
          * @param issued the digest of its token, if the registry issued it: a node that is behind may not know of its revocation
+         * @param ofFile likewise, if the node's file has it
          */
-        record Known(Actor actor, Optional<Sha256> issued) implements Judgement {
+        record Known(Actor actor, Optional<Sha256> issued, Optional<Sha256> ofFile) implements Judgement {
+            public Known(Actor actor, Optional<Sha256> issued) {
+                this(actor, issued, Optional.empty());
+            }
+
             /** A caller whom the registry does not know. */
             public Known(Actor actor) {
                 this(actor, Optional.empty());

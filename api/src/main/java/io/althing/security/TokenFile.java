@@ -109,6 +109,11 @@ public final class TokenFile implements Authenticator {
     }
 
     @Override
+    public List<TokenEntry> inFile() {
+        return contents.entries();
+    }
+
+    @Override
     public void refresh() {
         try {
             if (atRest.look(stamp()).filter(stamp -> !stamp.equals(contents.stamp())).isPresent()) {

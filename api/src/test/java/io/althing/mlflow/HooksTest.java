@@ -3,17 +3,25 @@ package io.althing.mlflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import io.althing.keys.SealingKeys;
+import io.althing.registry.CatalogCommand;
+import io.althing.registry.Subscription;
+import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.resource.TestRegion;
+import io.althing.store.Consistency;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -73,6 +81,70 @@ class HooksTest {
         assertThat(
                 region.store().audit().entries(0, 100).stream().map(entry -> new String(entry, StandardCharsets.UTF_8)))
                 .anyMatch(entry -> entry.contains("webhook-changed")).noneMatch(entry -> entry.contains("hidden"));
+    }
+
+    private Subscription stored() {
+        return region.store().read(new Consistency.Local(), state -> state.all(Table.SUBSCRIPTIONS, "")).join().value()
+                .getFirst().subscription();
+    }
+
+    private void assertSealedWith(SealingKeys keys) throws InterruptedException {
+        var applied = new Semaphore(0);
+        try (var _ = region.store().onApplied(_ -> applied.release())) {
+            while (stored().sealed().filter(sealed -> keys.isCurrent(sealed, stored().id())).isEmpty()) {
+                assertThat(applied.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
+            }
+        }
+        assertThat(stored().url() + stored().secret()).doesNotContain("hidden");
+    }
+
+    @Test
+    void address_and_secret_are_stored_encrypted_also_if_they_were_in_clear_or_under_a_former_key()
+            throws InterruptedException {
+        assertThat(stored().sealed()).isPresent();
+        String url = adam.get(path).getJsonObject("webhook").getString("url");
+        region.propose(Town.ADMIN, new CatalogCommand.PutWebhook(
+                new Subscription(stored().id(), "ci", "", url, stored().events(), Optional.of("hidden-key"), true), "",
+                0));
+        assertSealedWith(Objects.requireNonNull(region.secrets.get()));
+
+        var next = SealingKeys.of("another key".getBytes(StandardCharsets.UTF_8), List.of());
+        region.secrets.updateAndGet(next::after);
+        assertSealedWith(next);
+        region.secrets.set(next);
+
+        adam.model("heard", "");
+        assertThat(next()).isEqualTo("heard");
+        assertThat(next.open(stored().sealed().orElseThrow(), stored().id())).contains(url + "\nhidden-key");
+    }
+
+    @Test
+    void a_webhook_of_a_cluster_with_other_keys_is_enabled_only_with_its_address_and_secret()
+            throws InterruptedException {
+        String url = adam.get(path).getJsonObject("webhook").getString("url");
+        region.propose(Town.ADMIN, new CatalogCommand.PutWebhook(stored().withheld(false, Optional.empty()), "", 0));
+
+        adam.ok("PATCH", path, "{'description': 'later'}");
+        assertThat(
+                List.of(adam.refused("POST", path + "/test", "{}"), adam.refused("PATCH", path, "{'status': 'ACTIVE'}"),
+                        adam.refused("PATCH", path, "{'status': 'ACTIVE', 'url': '" + url + "'}")))
+                .allMatch(refusal -> refusal.contains("url and secret"));
+
+        adam.ok("PATCH", path, "{'status': 'ACTIVE', 'url': '" + url + "', 'secret': 'new'}");
+        adam.model("heard", "");
+        assertThat(next()).isEqualTo("heard");
+    }
+
+    @Test
+    void the_longest_address_and_secret_fit_and_no_longer_ones() {
+        String url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/";
+        String longest = url + "€".repeat(Subscription.LONGEST_URL - url.length());
+        String secret = "€".repeat(Subscription.LONGEST_SECRET);
+
+        adam.ok("PATCH", path, "{'url': '" + longest + "', 'secret': '" + secret + "'}");
+
+        assertThat(adam.get(path).getJsonObject("webhook").getString("url")).isEqualTo(longest);
+        assertThat(adam.refused("PATCH", path, "{'secret': '" + secret + "x'}")).contains("at most 1000");
     }
 
     @Test

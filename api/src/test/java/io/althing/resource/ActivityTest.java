@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
+import io.althing.registry.Activity;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
 import io.althing.registry.Proposal;
@@ -13,6 +14,9 @@ import io.althing.store.ActivityLog;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Receipt;
 import io.althing.store.StoreFailure;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -22,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the audit log holds beside accepted changes. */
 class ActivityTest extends ArtifactSetUp {
@@ -60,6 +65,35 @@ class ActivityTest extends ArtifactSetUp {
     }
 
     @Test
+    void a_download_of_the_state_is_in_the_log_before_it_begins() {
+        long entries = region.store().audit().size();
+
+        assertThat(region.as(Town.ADMIN).get(StateResource.PATH).status()).isEqualTo(200);
+
+        assertThat(region.store().audit().entries(entries, 10)).anySatisfy(
+                entry -> assertThat(new String(entry, StandardCharsets.UTF_8)).contains("state-exported"));
+    }
+
+    @Test
+    void a_download_without_a_quorum_reaches_the_log_after_a_restart(@TempDir Path disk) throws IOException {
+        var alone = new ForwardingStore(region.store()) {
+            @Override
+            public CompletableFuture<Receipt> propose(Proposal proposal, Duration deadline) {
+                return CompletableFuture.failedFuture(new StoreFailure(StoreFailure.Reason.OUTCOME_UNKNOWN, "cut"));
+            }
+        };
+        new ActivityLog(alone, TestRegion.NODE, Town.EU, InstantSource.system(), () -> "one", disk)
+                .record(Activity.Kind.STATE_EXPORTED, Optional.of("adam"), "all");
+        var restarted = new ActivityLog(region.store(), TestRegion.NODE, Town.EU, InstantSource.system(), () -> "two",
+                disk);
+
+        restarted.writeFromDisk().join();
+
+        assertThat(written(restarted)).containsExactly("state exported: all, asked by adam");
+        assertThat(disk).isEmptyDirectory();
+    }
+
+    @Test
     void an_upload_is_recorded_with_its_caller() {
         put(PATH, BYTES);
 
@@ -67,7 +101,7 @@ class ActivityTest extends ArtifactSetUp {
     }
 
     @Test
-    void after_a_lost_answer_everything_is_recorded_once() {
+    void after_a_lost_answer_everything_is_recorded_once(@TempDir Path disk) {
         var cut = new AtomicBoolean(true);
         var log = new ActivityLog(new ForwardingStore(region.store()) {
             @Override
@@ -76,7 +110,7 @@ class ActivityTest extends ArtifactSetUp {
                         ? CompletableFuture.failedFuture(new StoreFailure(StoreFailure.Reason.OUTCOME_UNKNOWN, "cut"))
                         : CompletableFuture.completedFuture(receipt));
             }
-        }, TestRegion.NODE, Town.EU, InstantSource.system(), () -> UUID.randomUUID().toString());
+        }, TestRegion.NODE, Town.EU, InstantSource.system(), () -> UUID.randomUUID().toString(), disk);
         IntStream.range(0, 120).forEach(n -> log.refused(Optional.of("c".repeat(125) + n),
                 Optional.of(new ModelName("m".repeat(128))), "w".repeat(300)));
 

@@ -96,6 +96,9 @@ class EveryOperationTest {
         ok(region.as(Town.ADMIN).put(token, "{\"holder\": \"ada\"}"), 201);
         assertThat(region.as(Town.ADMIN).get("/v1/tokens").json().getJsonArray("items")).hasSize(1);
         ok(region.as(Town.ADMIN).delete(token), 204);
+        ok(region.as(Town.ADMIN).delete(token + "?holder=proxy"), 204);
+        ok(region.as(Town.ADMIN).get("/v1/file-tokens"), 200);
+        ok(region.as(Town.ADMIN).get("/v1/revoked-tokens"), 200);
         ok(region.as(Town.agent(Town.EU)).put("/v1/regions/eu-west/agent", "{\"region\": \"eu-west\"}"), 204);
         ok(region.as(Town.agent(Town.US)).put("/v1/regions/us-east/agent", "{}"), 204);
         assertThat(region.anyone().get("/v1/agents").json().getJsonArray("items")).hasSize(1);

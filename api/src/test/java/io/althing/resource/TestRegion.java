@@ -13,6 +13,7 @@ import io.althing.http.ApiServer;
 import io.althing.http.Settings;
 import io.althing.http.Ulids;
 import io.althing.http.Wire;
+import io.althing.keys.SealingKeys;
 import io.althing.mlflow.MlflowResource;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
@@ -25,6 +26,8 @@ import io.althing.search.AuditIndex;
 import io.althing.search.StateSubjects;
 import io.althing.security.Authenticator;
 import io.althing.security.ClusterTokens;
+import io.althing.security.RevocableTokens;
+import io.althing.security.TokenEntry;
 import io.althing.store.ActivityLog;
 import io.althing.store.MemoryKeyValue;
 import io.althing.store.MemoryStore;
@@ -40,12 +43,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -79,6 +84,8 @@ public final class TestRegion implements AutoCloseable {
     private final FakeMembership membership = new FakeMembership();
     private final List<URI> copiedTo = new CopyOnWriteArrayList<>();
     private int requests;
+    /** May be replaced, as the log's key may. */
+    public final AtomicReference<SealingKeys> secrets = new AtomicReference<>(SealingKeys.of(new byte[32], List.of()));
 
     public static TestRegion start(Path data) {
         return start(data, store -> store, Settings.on("127.0.0.1", 0));
@@ -127,12 +134,13 @@ public final class TestRegion implements AutoCloseable {
         this.artifacts = artifacts;
         RegistryStore seen = view.apply(memory);
         this.activity = new ActivityLog(seen, NODE, Town.EU, InstantSource.system(),
-                () -> UUID.randomUUID().toString());
+                () -> UUID.randomUUID().toString(), data.resolve("unrecorded"));
         var api = new ApiContext(seen, Town.EU, NODE,
-                Authenticator.anyOf(List.of(authenticator(), new ClusterTokens(seen, InstantSource.system()), signOn)),
+                Authenticator.anyOf(List.of(new RevocableTokens(authenticator(), seen),
+                        new ClusterTokens(seen, InstantSource.system()), signOn)),
                 InstantSource.system(),
                 new Ulids(InstantSource.system(), new SplittableRandom(7)), new Wire(codecs.json()), settings,
-                ApiServer.newMeters(), activity);
+                ApiServer.newMeters(), activity, () -> Objects.requireNonNull(secrets.get()));
         this.cosigned = FileCosignStore.create(data.resolve("cosigned"));
         this.checkpoints = new CheckpointService(Signers.alone(data, cosigned), seen);
         this.server = ApiServer.start(api,
@@ -157,11 +165,21 @@ public final class TestRegion implements AutoCloseable {
             known.put("Bearer " + Town.agent(region).id(), Town.agent(region));
             known.put("Bearer " + Town.node(region).id(), Town.node(region));
         }
-        return header -> header.isEmpty()
-                ? new Authenticator.Judgement.Known(Actor.anonymous())
-                : Optional.ofNullable(known.get(header.get())).<Authenticator.Judgement>map(
-                        Authenticator.Judgement.Known::new)
-                        .orElseGet(() -> Authenticator.Judgement.Refused.UNKNOWN);
+        return new Authenticator() {
+            @Override
+            public Judgement authenticate(Optional<String> header) {
+                return header.isEmpty()
+                        ? new Judgement.Known(Actor.anonymous())
+                        : Optional.ofNullable(known.get(header.get())).<Judgement>map(Judgement.Known::new)
+                                .orElse(Judgement.Refused.UNKNOWN);
+            }
+
+            @Override
+            public List<TokenEntry> inFile() {
+                return known.values().stream().map(actor -> new TokenEntry(TokenEntry.digest(actor.id()), actor.id(),
+                        actor.kind(), actor.region(), actor.roles())).toList();
+            }
+        };
     }
 
     public MemoryStore store() {

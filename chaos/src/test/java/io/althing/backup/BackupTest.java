@@ -24,6 +24,7 @@ import io.althing.raft.formation.Member;
 import io.althing.raft.formation.RaftNodeConfig;
 import io.althing.raft.formation.RaftSettings;
 import io.althing.raft.registry.JraftStore;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
@@ -32,6 +33,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
+import io.althing.registry.Subscription;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
@@ -126,6 +128,38 @@ class BackupTest {
 
         assertThat(folders).allSatisfy(folder -> assertThat(mode(folder)).isEqualTo("rwx------"));
         assertThat(mode(dir.resolve("place").resolve(Backups.stateFile(name)))).isEqualTo("rw-------");
+    }
+
+    @Test
+    void a_restore_with_new_secrets_disables_the_webhooks_and_names_them() throws Exception {
+        town.does(Town.ADMIN,
+                new CatalogCommand.PutWebhook(new Subscription("7", "deploy", "", "https://ci.example/hush",
+                        List.of("model_version.created"), Optional.of("hush"), true), "ci.example", 0));
+        old.follow(town);
+        Manifest backup = take().backup();
+
+        try (Scratch work = Scratch.in(dir); VerifiedState state = backups.state(backup, work)) {
+            assertThat(new Amendments(state, backup, plan("new", Optional.empty(), Town.V2), now).apply(Map.of()))
+                    .anyMatch(note -> note.contains("deploy (7) is disabled"));
+            Subscription restored = state.rows().get(Table.SUBSCRIPTIONS, "7").orElseThrow().subscription();
+            assertThat(restored.active()).isFalse();
+            assertThat(restored.url() + restored.secret()).doesNotContain("hush");
+        }
+        assertThat(restore(withSecrets(Town.V2)).notes()).anyMatch(note -> note.contains("deploy (7) is active"));
+    }
+
+    @Test
+    void a_restore_gives_a_revoked_initial_token_a_successor() throws Exception {
+        Tokens before = Tokens.read(dir.resolve("old/tokens.json"));
+        town.does(Town.ADMIN,
+                new Command.RevokeToken(Sha256.of(before.of("admin").orElseThrow()), Optional.of("admin")));
+        old.follow(town);
+
+        restore(withSecrets(Town.V2));
+
+        Tokens after = Tokens.read(dir.resolve("new/tokens.json"));
+        assertThat(after.of("admin")).isPresent().isNotEqualTo(before.of("admin"));
+        assertThat(after.of("viewer")).isEqualTo(before.of("viewer"));
     }
 
     private static String mode(Path path) throws IOException {

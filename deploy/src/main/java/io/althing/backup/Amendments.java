@@ -3,6 +3,7 @@ package io.althing.backup;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.registry.Actor;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Genesis;
@@ -19,6 +20,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.Subscription;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import io.althing.serving.route.FenceStore;
@@ -73,6 +75,7 @@ final class Amendments {
             require(new Command.RaiseFeatureLevel(level));
         }
         keys.forEach(this::key);
+        webhooks();
         List<Rollout> unfinished = unfinished();
         List<Left> left = left();
         List<Left> back = left.stream().filter(one -> one.to().isPresent()).toList();
@@ -115,6 +118,21 @@ final class Amendments {
         } else if (valid.size() > 1) {
             notes.add("a former key of " + region + " is valid beside its new one. Once its agents have the new one:"
                     + " althing region key " + region + " --finish");
+        }
+    }
+
+    /** A cluster with new secrets may be a rehearsal, so it gets neither the address nor the secret of a webhook. */
+    private void webhooks() {
+        for (Subscription.Stored stored : rows.all(Table.SUBSCRIPTIONS, "")) {
+            Subscription webhook = stored.subscription();
+            String named = "MLflow's " + webhook + " (" + webhook.id() + ")";
+            if (plan.secrets().isEmpty()) {
+                require(new CatalogCommand.PutWebhook(webhook.withheld(false, Optional.empty()), "", 0));
+                notes.add(named + " is disabled. To enable it, update it with its status, url"
+                        + (webhook.secret().isPresent() ? " and secret" : ""));
+            } else if (webhook.active()) {
+                notes.add(named + " is active, and its receiver will be called. For a rehearsal, use --new-secrets");
+            }
         }
     }
 

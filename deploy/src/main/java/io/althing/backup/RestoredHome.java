@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keys, certificates, tokens, configurations and policy files of a restored cluster. */
@@ -73,7 +74,7 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         Gateways gateways = plan.gateways().orElse(former).requireFit(AgentHost.in(path).apart());
         gateways.write(path);
         machines().write();
-        KeptTokens.write(machines(), old.isPresent() ? old.get().withTheirs(common) : common);
+        KeptTokens.write(machines(), unrevoked(old.isPresent() ? old.get().withTheirs(common) : common, notes));
         for (Genesis.Member seed : plan.seeds()) {
             RestoredMark.write(machines().machine(seed));
             TrustFiles.in(machines().machine(seed)).write(TrustFiles.in(path).read(state.genesis().origin()));
@@ -86,10 +87,22 @@ record RestoredHome(Path path, VerifiedState state, Restore.Plan plan) {
         }
         if (old.isPresent()) {
             notes.add("the tokens of tokens.json are valid on the new nodes. If you took one out of the old nodes'"
-                    + " token-digests.json, take it out again");
+                    + " token-digests.json, or revoked it after the backup, revoke it");
             notes.addAll(old.get().notRestored(common));
         }
         return notes;
+    }
+
+    /** A revoked token gets a successor, or no admin or agent might be able to use the new cluster. */
+    private Tokens unrevoked(Tokens kept, List<String> notes) {
+        Map<String, String> good = kept.all();
+        good.replaceAll((_, lines) -> lines.lines()
+                .filter(token -> state.rows().get(Table.REVOKED_TOKENS, Sha256.of(token).value()).isEmpty())
+                .collect(Collectors.joining("\n")));
+        if (good.values().removeIf(String::isEmpty)) {
+            notes.add("revoked tokens stay revoked; the new tokens.json and the machines' directories have others");
+        }
+        return new Tokens(good);
     }
 
     /** Makes the backup's regions the cosigners: with an empty memory they would wait for one that has no node. */

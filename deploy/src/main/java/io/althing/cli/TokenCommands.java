@@ -3,6 +3,7 @@ package io.althing.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.cli.InitialTokens.Held;
 import io.althing.cli.options.ClusterOptions;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
@@ -18,19 +19,21 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.StreamSupport;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "token", mixinStandardHelpOptions = true, description = {
-        "Give people and services tokens that every node knows, and take them back. Needs an admin's token.",
-        "Agents and the first tokens of a cluster are in the nodes' own files (token-digests.json)."})
+        "Give people and services tokens that every node knows, and take them back. Needs an admin's token."})
 final class TokenCommands {
     private static final String PATH = "/v1/tokens";
     private static final int SECRET_BYTES = 24;
@@ -84,48 +87,69 @@ final class TokenCommands {
 
     @Command(description = "Show who has tokens, what they may do, until when, and when the asked node saw them last.")
     int list(@Mixin ClusterOptions cluster) {
-        return cluster.print(Listing.all(cluster.client("admin"), PATH), (json, out) -> {
+        ApiClient client = cluster.client("admin");
+        ObjectNode all = Listing.all(client, PATH);
+        InitialTokens.atNodes(client, cluster::progress).forEach(token -> all.withArray("initial").add(token.json()));
+        return cluster.print(all, (json, out) -> {
             Views.tokens(json, out);
-            cluster.progress(
-                    "not listed: the initial tokens and those of agents, in each node's token-digests.json; see docs/SECRETS.md");
+            InitialTokens.print(json.path("initial"), out);
         });
     }
 
-    /** By the whole digest, or by as much of it as the list shows. */
-    private static boolean isNamed(String digest, String which) {
+    /** By the holder, the whole digest, or as much of it as the list shows. */
+    private static boolean isNamed(JsonNode token, String which) {
+        String digest = token.path("sha256").asText();
         String begin = which.replaceFirst("…$", "").toLowerCase(Locale.ROOT);
-        return digest.equals(begin) || (begin.length() >= Views.SHOWN_DIGITS && digest.startsWith(begin));
+        return token.path("holder").asText().equalsIgnoreCase(which) || digest.equals(begin)
+                || (begin.length() >= Views.SHOWN_DIGITS && digest.startsWith(begin));
     }
 
-    @Command(description = "Take back all tokens that the cluster issued to somebody, or the one with this digest, at every node. Tokens in a node's own file are taken back there.")
+    @Command(description = "Take back all tokens of somebody, or the one with this digest, at every node and agent. That includes the initial tokens of tokens.json.")
     int revoke(@Mixin ClusterOptions cluster,
-            @Parameters(paramLabel = "NAME|SHA256", description = "whose, in upper or lower case, or which, as `token list` shows it") String which) {
+            @Parameters(paramLabel = "NAME|SHA256", description = "whose, in upper or lower case, or which, as `token list` shows it; for a gateway's token its name in tokens.json") String which,
+            @Option(names = "--force", description = "also the last token of an admin, an agent or the nodes, and a whole SHA-256 that no node knows") boolean force) {
         ApiClient client = cluster.client("admin");
-        List<JsonNode> found = StreamSupport.stream(Listing.all(client, PATH).path("items").spliterator(), false)
-                .filter(token -> token.path("holder").asText().equalsIgnoreCase(which)
-                        || isNamed(token.path("sha256").asText(), which))
+        List<Held> named = Stream
+                .of(Listing.all(client, PATH).path("items").valueStream().map(token -> new Held(token, client, false)),
+                        InitialTokens.atNodes(client, cluster::progress).stream(),
+                        InitialTokens.ofGateways(cluster.home(), client))
+                .flatMap(Function.identity()).filter(token -> isNamed(token.json(), which))
                 // the token in use goes last, since nothing can be revoked with it afterwards
-                .sorted(Comparator.comparing(token -> token.path("ofThisRequest").asBoolean())).toList();
-        if (found.isEmpty()) {
-            throw UserError.notFound(ExitCode.USAGE,
-                    "'" + which + "' has no token that all nodes know; `althing token list` shows who has. "
-                            + "To take back one of the initial tokens, see docs/SECRETS.md#replace-an-initial-token");
-        }
+                .sorted(Comparator.comparing(token -> token.json().path("ofThisRequest").asBoolean())).toList();
+        List<Held> found = named.isEmpty() ? List.of(unknown(which, force, client)) : named;
         ArrayNode revoked = JsonNodes.mapper().createArrayNode();
-        for (JsonNode token : found) {
+        List<Held> good = found.stream()
+                .collect(Collectors.toMap(Held::sha256, Function.identity(), (first, _) -> first,
+                        LinkedHashMap::new))
+                .values().stream().map(InitialTokens::asRegistryHas)
+                .filter(token -> !token.json().has("revokedAt")).toList();
+        for (Held token : good) {
             try {
-                client.need(ApiRequest.delete(PATH + "/" + token.path("sha256").asText())
-                        .withKey(UUID.randomUUID().toString()));
+                token.revoke(force);
             } catch (UserError e) {
-                cluster.progress("These tokens may still be good; revoke them again: " + String.join(", ",
-                        found.stream().skip(revoked.size()).map(left -> left.path("sha256").asText()).toList()));
+                cluster.progress("These tokens may still be good; revoke them again: "
+                        + String.join(", ", good.stream().skip(revoked.size()).map(Held::sha256).toList()));
                 throw e;
             }
-            revoked.add(token);
+            revoked.add(token.json());
         }
-        List<String> holders = found.stream().map(token -> token.path("holder").asText()).distinct().toList();
+        if (good.stream().anyMatch(Held::unknownToNodes)) {
+            cluster.progress("Agents refuse it within ten seconds. Give one that used it a new token:"
+                    + " docs/SECRETS.md#token-files");
+        }
+        List<String> holders = found.stream().map(token -> token.json().path("holder").asText()).distinct().toList();
         String whose = holders.size() > 1 ? String.join(", ", holders) : which;
-        return cluster.print(JsonNodes.object().set("revoked", revoked),
-                (json, out) -> out.println("revoked " + found.size() + " of " + whose));
+        return cluster.print(JsonNodes.object().set("revoked", revoked), (_, out) -> out
+                .println(good.isEmpty() ? whose + " was revoked before" : "revoked " + good.size() + " of " + whose));
+    }
+
+    /** A mistyped digest must not pass for a revocation, so one that nobody knows needs {@code --force}. */
+    private static Held unknown(String which, boolean force, ApiClient client) {
+        String digest = which.toLowerCase(Locale.ROOT);
+        if (!force || !digest.matches("[0-9a-f]{64}")) {
+            throw UserError.notFound(ExitCode.USAGE, "'" + which + "' has no token; `althing token list` shows who has."
+                    + " For a token that only an agent or an unreachable node knows, give its whole SHA-256 and --force");
+        }
+        return new Held(JsonNodes.object().put("sha256", digest).put("holder", "unknown"), client, true);
     }
 }

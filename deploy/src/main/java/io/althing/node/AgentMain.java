@@ -115,6 +115,7 @@ public final class AgentMain implements AutoCloseable {
         Signer signer = signer(config.key());
         SharedSecret token = KeyFiles.token("the agent's token file ", config.token());
         Peers node = new Peers(List.of(config.api()), Optional.of(token), config.authorities().map(NodeTrust::context));
+        var revoked = closeStack.push(new GatewayRevocations(data.resolve("revoked-tokens"), node).start());
         Journal journal = closeStack.push(Journal.open(data.resolve("journal"),
                 new Journal.Parts(region, UUID.randomUUID().toString(), json, Clock.systemUTC())));
         format.mark();
@@ -126,7 +127,7 @@ public final class AgentMain implements AutoCloseable {
         closeStack.push(() -> vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE.toMillis(),
                 TimeUnit.MILLISECONDS));
         var gateway = closeStack.push(new Gateway(
-                gateway(config),
+                gateway(config, revoked),
                 new GatewayParts(vertx, closeStack.push(runtime(config)),
                         FileFenceStore.open(data.resolve("fences")),
                         telemetry.and(new TrafficMeters(meters)), telemetry, GatewayParts.Chance.system(),
@@ -169,8 +170,8 @@ public final class AgentMain implements AutoCloseable {
         return id;
     }
 
-    private static GatewaySettings gateway(AgentConfig config) throws ConfigException {
-        GatewaySettings settings = config.gatewaySettings().with(namers(config.gateway()));
+    private static GatewaySettings gateway(AgentConfig config, GatewayRevocations revoked) throws ConfigException {
+        GatewaySettings settings = config.gatewaySettings().with(namers(config.gateway(), revoked));
         if (config.operations().isEmpty()) {
             return settings;
         }
@@ -181,13 +182,14 @@ public final class AgentMain implements AutoCloseable {
                     + " characters; it needs at least " + SharedSecret.SHORTEST
                     + ", such as `openssl rand -hex 24` makes");
         }
-        return settings.with(new GatewaySettings.Operations(own.address(), token));
+        return settings.with(new GatewaySettings.Operations(own.address(), token.refusing(revoked)));
     }
 
-    private static GatewaySettings.Namers namers(AgentConfig.Gateway gateway) throws ConfigException {
+    private static GatewaySettings.Namers namers(AgentConfig.Gateway gateway, GatewayRevocations revoked)
+            throws ConfigException {
         if (gateway.proxy().isPresent()) {
             return new GatewaySettings.Namers.Proxy(
-                    KeyFiles.token("the proxy's token file ", gateway.proxy().get()));
+                    KeyFiles.token("the proxy's token file ", gateway.proxy().get()).refusing(revoked));
         }
         return gateway.trustCallers().orElse(false)
                 ? new GatewaySettings.Namers.Everybody()

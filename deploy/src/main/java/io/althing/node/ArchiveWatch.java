@@ -55,7 +55,7 @@ final class ArchiveWatch implements Archive, AutoCloseable {
         }
         var watch = new ArchiveWatch(store, config.audit().cold(), activity);
         watch.cold.ifPresent(place -> watch.thread.execute(() -> closeToOthers(place.directory())));
-        var unused = watch.thread.scheduleWithFixedDelay(
+        var _ = watch.thread.scheduleWithFixedDelay(
                 () -> watch.cold.ifPresentOrElse(place -> watch.moveOld(place.keep()), watch::warnOfMoved), 10, 60,
                 TimeUnit.SECONDS);
         return watch;

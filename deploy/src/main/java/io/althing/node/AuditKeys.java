@@ -6,10 +6,11 @@ import io.althing.audit.note.NoteKey;
 import io.althing.audit.note.NoteSigner;
 import io.althing.audit.witness.CosignStore;
 import io.althing.audit.witness.FileCosignStore;
-import io.althing.checkpoint.CheckpointSettings;
 import io.althing.checkpoint.CheckpointSettings.Cosigning;
 import io.althing.checkpoint.CheckpointSettings.Outside;
+import io.althing.checkpoint.CheckpointSettings;
 import io.althing.checkpoint.TrustVersions;
+import io.althing.keys.SealingKeys;
 import io.althing.registry.Genesis;
 import io.althing.registry.Region;
 import io.althing.web.Peers;
@@ -27,7 +28,8 @@ import java.util.Optional;
  *
  * @param cosigner on the node that cosigns for its region
  */
-record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosigner, List<Outside> outside) {
+record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosigner, List<Outside> outside,
+        SealingKeys sealing) {
     /** The log's key out of its 32 bytes. */
     static NoteSigner log(String origin, byte[] seed) {
         return new NoteSigner(origin, KeyType.ED25519, seed);
@@ -58,7 +60,7 @@ record AuditKeys(NoteSigner log, TrustVersions trust, Optional<NoteSigner> cosig
         for (NodeConfig.Witness witness : config.audit().witnesses()) {
             outside.add(outside(witness));
         }
-        return new AuditKeys(log, trust, cosigner(config, trust), outside);
+        return new AuditKeys(log, trust, cosigner(config, trust), outside, KeyFiles.sealing(config.audit().log()));
     }
 
     /** Why no checkpoint would be believed that this node's log key signs; empty if the active policy names the key. */

@@ -5,6 +5,7 @@ import io.althing.client.GitIgnore;
 import io.althing.files.DurableFiles;
 import io.althing.files.EditedText;
 import io.althing.files.MountedSecret;
+import io.althing.keys.SealingKeys;
 import io.althing.keys.SigningKey;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
@@ -16,9 +17,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Secrets in files for their owner's eyes only: tokens, and Ed25519 keys, of which a file holds one line, the 32-byte seed of RFC 8032 in base64. */
+/**
+ * Secrets in files for their owner's eyes only: tokens, and Ed25519 keys, of which a file's first line is the 32-byte seed of RFC 8032 in base64.
+ * The log's key may have further lines: the former {@link SealingKeys}.
+ */
 public final class KeyFiles {
     private KeyFiles() {}
 
@@ -43,11 +50,16 @@ public final class KeyFiles {
 
     /** Writes the private half to a new file that only its owner can read. */
     static void write(Path file, SigningKey key) throws IOException {
+        write(file, key, List.of());
+    }
+
+    static void write(Path file, SigningKey key, List<String> formerSealingKeys) throws IOException {
         if (Files.exists(file)) {
             throw new FileAlreadyExistsException(file.toString());
         }
         DurableFiles.replaceSecret(file,
-                (Base64.getEncoder().encodeToString(key.seed()) + "\n").getBytes(StandardCharsets.UTF_8));
+                Stream.concat(Stream.of(Base64.getEncoder().encodeToString(key.seed())), formerSealingKeys.stream())
+                        .collect(Collectors.joining("\n", "", "\n")).getBytes(StandardCharsets.UTF_8));
         GitIgnore.file(file);
     }
 
@@ -70,7 +82,7 @@ public final class KeyFiles {
     static byte[] seed(Path file) throws ConfigException {
         try {
             requirePrivate(file, "a private key");
-            byte[] seed = Base64.getDecoder().decode(EditedText.read(file).strip());
+            byte[] seed = Base64.getDecoder().decode(lines(file).findFirst().orElse(""));
             if (seed.length != SigningKey.BYTES) {
                 throw new ConfigException(file + " holds " + seed.length + " bytes; an Ed25519 key has 32");
             }
@@ -81,6 +93,25 @@ public final class KeyFiles {
             throw new ConfigException("key file " + FileErrors.with(file, e), e);
         } catch (IllegalArgumentException e) {
             throw new ConfigException("key file " + file + " does not hold a key in base64: " + e.getMessage(), e);
+        }
+    }
+
+    private static Stream<String> lines(Path file) throws IOException {
+        return EditedText.read(file).lines().map(String::strip).filter(line -> !line.isEmpty());
+    }
+
+    /**
+     * The keys of the registry's secrets, from the file of the log's key.
+     *
+     * @throws ConfigException as {@link #seed}
+     */
+    static SealingKeys sealing(Path logKey) throws ConfigException {
+        try {
+            return SealingKeys.of(seed(logKey), lines(logKey).skip(1).toList());
+        } catch (IOException e) {
+            throw new ConfigException("key file " + FileErrors.with(logKey, e), e);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException("key file " + logKey + " has a line that is no key: " + e.getMessage(), e);
         }
     }
 

@@ -47,6 +47,7 @@ import io.althing.security.AgentPasses;
 import io.althing.security.Authenticator;
 import io.althing.security.ClusterTokens;
 import io.althing.security.OpenId;
+import io.althing.security.RevocableTokens;
 import io.althing.security.TokenFile;
 import io.althing.security.TokenFileException;
 import io.althing.store.ActivityLog;
@@ -68,6 +69,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -194,7 +196,8 @@ public final class NodeMain implements AutoCloseable {
         var region = new Region(config.region());
         var reporter = new Confirmation.Reporter(region, new NodeId(config.node()));
         var ids = new Ulids(clock, new SecureRandom());
-        var activity = new ActivityLog(store, new NodeId(config.node()), region, clock, ids);
+        var activity = new ActivityLog(store, new NodeId(config.node()), region, clock, ids,
+                config.data().resolve("unrecorded"));
         closeStack.push(new ActivityWatch(raft, activity, checks));
         artifacts.onSwept((digest, caller) -> activity.note(Activity.Kind.ARTIFACT_DELETED, caller, digest.value()));
         closeStack.push(new ArtifactReplicator(store, artifacts, reporter, ArtifactReplicator.Plan.from(peers)));
@@ -206,7 +209,8 @@ public final class NodeMain implements AutoCloseable {
             closeStack.push(http::shutdownNow);
             closeStack.push(new Webhooks(webhooks, store, new NodeId(config.node()), http, clock, meters));
         }
-        var callers = new ArrayList<Authenticator>(List.of(tokens, closeStack.push(new ClusterTokens(store, clock)),
+        var callers = new ArrayList<Authenticator>(List.of(closeStack.push(new RevocableTokens(tokens, store)),
+                closeStack.push(new ClusterTokens(store, clock)),
                 new AgentPasses(store, new Ed25519Check(), clock)));
         config.api().openId().ifPresent(provider -> {
             HttpClient http = Http.client();
@@ -222,8 +226,11 @@ public final class NodeMain implements AutoCloseable {
         Optional<CosignStore> memory = keys.memory(config, closeStack);
         var checkpoints = closeStack
                 .push(new CheckpointService(seams.signing(keys.settings(config, peers, memory)), seams.signed(store)));
-        TrustWatch.start(new TrustWatch.Source(config, genesis, keys),
-                renewed -> checkpoints.renew(seams.signing(renewed.settings(config, peers, memory))), checks);
+        var secrets = new AtomicReference<>(keys.sealing());
+        TrustWatch.start(new TrustWatch.Source(config, genesis, keys), renewed -> {
+            secrets.updateAndGet(renewed.sealing()::after);
+            checkpoints.renew(seams.signing(renewed.settings(config, peers, memory)));
+        }, checks);
         CheckpointMeters.watch(meters, checkpoints);
         disk.show(meters);
         Gauge.builder("althing.replicas.differ", () -> check.doubt().isPresent() ? 1 : 0)
@@ -235,7 +242,7 @@ public final class NodeMain implements AutoCloseable {
                 .strongReference(true).register(meters);
         var api = new ApiContext(store, region, new NodeId(config.node()), Authenticator.anyOf(callers), clock,
                 ids, new Wire(codecs.json()),
-                settings(config), meters, activity);
+                settings(config), meters, activity, secrets::get);
         server = closeStack.push(ApiServer.start(api,
                 Resources.of(api,
                         new ArtifactServices(artifacts, Copies.ofMajority(peers, store),

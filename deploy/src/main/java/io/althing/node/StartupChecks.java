@@ -99,7 +99,7 @@ public final class StartupChecks {
     /** @throws ConfigException if the JDK's property names cipher suites, but none that it has: every connection would fail */
     static void requireCipherSuites() throws ConfigException {
         try {
-            var unused = TlsEngines.serverSuites();
+            var _ = TlsEngines.serverSuites();
         } catch (GeneralSecurityException e) {
             throw new ConfigException(String.valueOf(e.getMessage()), e);
         }
@@ -172,11 +172,11 @@ public final class StartupChecks {
         }
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         try {
-            var unused = new OwnCertificate(vertx, chain.get(), key.get()).read();
+            var _ = new OwnCertificate(vertx, chain.get(), key.get()).read();
         } catch (IllegalStateException e) {
             throw new ConfigException("field '" + listener + "': " + e.getMessage(), e);
         } finally {
-            var unused = vertx.close();
+            var _ = vertx.close();
         }
     }
 

@@ -13,6 +13,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -107,6 +108,7 @@ public record TrustChange(Path home) {
 
     private SigningKey newKey(TrustVersions now, String name) throws IOException {
         Path file = home.resolve("keys").resolve(name + ".key");
+        List<String> sealing = name.equals("log") ? sealingKeys(file) : List.of();
         if (Files.exists(file)) {
             Path former = file.resolveSibling(name + "-" + now.newest() + ".key");
             for (int n = 2; Files.exists(former); n++) {
@@ -116,7 +118,16 @@ public record TrustChange(Path home) {
             Files.move(file, former);
         }
         SigningKey pair = KeyFiles.generate();
-        KeyFiles.write(file, pair);
+        KeyFiles.write(file, pair, sealing);
         return pair;
+    }
+
+    /** The next key must open what is sealed now. A key that is lost or damaged is replaced all the same: running nodes remember theirs. */
+    private static List<String> sealingKeys(Path logKey) {
+        try {
+            return KeyFiles.sealing(logKey).written();
+        } catch (ConfigException lost) {
+            return List.of();
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ExitCode;
+import io.althing.registry.Sha256;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -39,6 +40,30 @@ class TokenCommandsTest {
         assertThat(run("token", "revoke", "ada")).isZero();
         assertThat(us.asked).extracting(FakeRegion.Asked::line).endsWith("DELETE /v1/tokens/bbb",
                 "DELETE /v1/tokens/aaa");
+    }
+
+    @Test
+    void an_initial_token_and_a_gateways_are_revoked_by_their_names() throws IOException {
+        Files.writeString(target.resolveSibling("tokens.json"), "{\"admin\": \"a\", \"proxy-us-east\": \"p\"}");
+        us.answer("GET /v1/file-tokens?consistency=local", 200,
+                """
+                        {"items": [{"holder": "viewer", "sha256": "ccc"}, {"holder": "viewer", "sha256": "ddd", "revokedAt": "x"}]}""")
+                .answer("GET /v1/revoked-tokens", 200, "{\"items\": []}").answer("DELETE /v1/tokens/ccc", 200, "{}")
+                .answer("DELETE /v1/tokens/" + Sha256.of("p") + "?holder=proxy-us-east", 200, "{}");
+
+        assertThat(List.of(run("token", "revoke", "viewer"), run("token", "revoke", "proxy-us-east"))).containsOnly(0);
+
+        assertThat(said.toString()).contains("revoked 1 of viewer", "revoked 1 of proxy-us-east");
+    }
+
+    @Test
+    void a_digest_that_nobody_knows_is_revoked_only_by_force() {
+        String digest = Sha256.of("x").value();
+        us.answer("GET /v1/revoked-tokens", 200, "{\"items\": []}")
+                .answer("DELETE /v1/tokens/" + digest + "?holder=unknown&force=true", 200, "{}");
+
+        assertThat(run("token", "revoke", digest)).isEqualTo(ExitCode.USAGE);
+        assertThat(run("token", "revoke", digest, "--force")).isZero();
     }
 
     @Test

@@ -94,8 +94,13 @@ public sealed interface Command {
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE)
     record SetRegionKeys(Region region, @MaxSize(2) List<String> publicKeys) implements OfCluster {}
 
+    /** @param holder whose it is, if it may be a token that the registry did not issue */
     @CommandRule(by = By.ADMIN, effect = Effect.SAFE)
-    record RevokeToken(Sha256 sha256) implements OfCluster {}
+    record RevokeToken(Sha256 sha256, @MaxSize(128) Optional<String> holder) implements OfCluster {
+        public RevokeToken(Sha256 sha256) {
+            this(sha256, Optional.empty());
+        }
+    }
 
     /**
      * The leader notes how far a webhook's receiver has been told, so that the next leader goes on from there.

@@ -248,6 +248,10 @@ public final class FeatureLevel {
         if (command instanceof Command.MoveAlias move) {
             return move.alias().level();
         }
+        if ((command instanceof Command.RevokeToken revoke && revoke.holder().isPresent())
+                || (command instanceof CatalogCommand.PutWebhook put && put.subscription().sealed().isPresent())) {
+            return SAFE_DEFAULTS;
+        }
         if (command instanceof Command.DeleteAlias delete) {
             return delete.alias().level();
         }

@@ -15,6 +15,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<FeatureLevel.Agreed> FEATURE_LEVEL = audited("feature-level", FeatureLevel.Agreed.class);
     public static final Table<RegionRecord> REGIONS = audited("region", RegionRecord.class);
     public static final Table<AccessToken> TOKENS = audited("token", AccessToken.class);
+    public static final Table<RevokedToken> REVOKED_TOKENS = audited("revoked-token", RevokedToken.class);
     public static final Table<Model> MODELS = audited("model", Model.class);
     public static final Table<Tag> TAGS = audited("tag", Tag.class);
     public static final Table<ModelVersion> VERSIONS = audited("version", ModelVersion.class);
@@ -95,7 +96,8 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
                 MODELS_BY_TITLE, MODEL_DETAILS, MOVES, OPEN_ROLLBACK_VOTES,
                 PINNED_GLOBALS, PINNED_POLICIES,
                 POLICY_STATE, QUESTIONS, REGIONS, REGION_POLICIES,
-                REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, ROLLOUTS, SEGMENTS, SERVED,
+                REGION_ROLLOUTS, REPORTED_JOURNALS, REQUESTS, REQUEST_BOUNDS, REQUEST_QUEUE, REVOKED_TOKENS, ROLLOUTS,
+                SEGMENTS, SERVED,
                 SUBSCRIPTIONS, TAGS,
                 TARGETS, TOKENS,
                 VERSIONS, VERSIONS_BY_REQUEST, VERSIONS_BY_RUN, VERSIONS_BY_STAGE, VERSION_DETAILS,

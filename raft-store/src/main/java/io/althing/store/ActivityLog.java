@@ -8,6 +8,8 @@ import io.althing.registry.NodeId;
 import io.althing.registry.Proposal;
 import io.althing.registry.RecordActivity;
 import io.althing.registry.Region;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -43,6 +46,9 @@ public final class ActivityLog {
     private Optional<Proposal> unanswered = Optional.empty();
     private CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
     private boolean urgent;
+    private final UnrecordedActivity disk;
+    private final ConcurrentSkipListMap<String, Activity> onDisk;
+    private CompletableFuture<Void> fromDisk = CompletableFuture.completedFuture(null);
 
     private record Key(Activity.Kind kind, Optional<String> caller, Optional<ModelName> model,
             String what) {
@@ -51,8 +57,14 @@ public final class ActivityLog {
         }
     }
 
-    /** @param ids never repeats one, even after a restart */
-    public ActivityLog(RegistryStore store, NodeId node, Region region, InstantSource clock, Supplier<String> ids) {
+    /**
+     * @param ids never repeats one, even after a restart
+     * @param directory for what {@link #record} cannot commit at once
+     */
+    public ActivityLog(RegistryStore store, NodeId node, Region region, InstantSource clock, Supplier<String> ids,
+            Path directory) {
+        this.disk = new UnrecordedActivity(directory);
+        this.onDisk = new ConcurrentSkipListMap<>(disk.all());
         this.store = store;
         this.node = node;
         this.actor = new Actor("node-" + node, Actor.Kind.NODE, Optional.of(region), List.of(Actor.Role.NODE), "node",
@@ -65,6 +77,56 @@ public final class ActivityLog {
     public synchronized void note(Activity.Kind kind, Optional<String> caller, String what) {
         add(new Key(kind, caller, what));
         urgent |= kind == Activity.Kind.LEADER_ELECTED;
+    }
+
+    /**
+     * For what must not happen unrecorded. Blocks until the audit log has it; without a quorum or room there, until this node's disk has it.
+     *
+     * @throws IOException if neither takes it
+     */
+    public void record(Activity.Kind kind, Optional<String> caller, String what) throws IOException {
+        Instant now = now();
+        var activity = new Activity(kind, caller, Optional.empty(), what, 1, now, now);
+        String id = ids.get();
+        if (!commit(id, activity).join()) {
+            disk.keep(id, activity);
+            onDisk.put(id, activity);
+        }
+    }
+
+    private CompletableFuture<Boolean> commit(String id, Activity activity) {
+        return store.propose(proposal(id, List.of(activity)), PATIENCE)
+                .thenApply(receipt -> receipt.rejection().isEmpty()).exceptionally(_ -> false);
+    }
+
+    private Proposal proposal(String id, List<Activity> activities) {
+        return new Proposal("activity/" + id, actor, node, Optional.empty(), new RecordActivity(activities));
+    }
+
+    /** Commits the oldest of what waits on disk. */
+    public synchronized CompletableFuture<Void> writeFromDisk() {
+        Map.Entry<String, Activity> oldest = onDisk.firstEntry();
+        if (fromDisk.isDone() && oldest != null) {
+            fromDisk = commit(oldest.getKey(), oldest.getValue()).thenAcceptAsync(taken -> {
+                if (taken) {
+                    forget(oldest.getKey());
+                }
+            });
+        }
+        return fromDisk;
+    }
+
+    private void forget(String id) {
+        onDisk.remove(id);
+        try {
+            disk.forget(id);
+        } catch (IOException e) {
+            LOG.warn("the audit log may get an entry twice after a restart: {}", e.toString());
+        }
+    }
+
+    private Instant now() {
+        return Bounds.within(clock.instant()).truncatedTo(ChronoUnit.MILLIS);
     }
 
     /** One caller's many different refusals hide no other caller's. */
@@ -80,16 +142,17 @@ public final class ActivityLog {
         Key key = waiting.size() < MOST_WAITING || waiting.containsKey(wanted)
                 ? wanted
                 : new Key(wanted.kind, Optional.empty(), "more than the node could list");
-        Instant now = Bounds.within(clock.instant()).truncatedTo(ChronoUnit.MILLIS);
+        Instant now = now();
         waiting.merge(key, new Activity(key.kind, key.caller, key.model, key.what, 1, now, now),
                 Activity::and);
     }
 
     /** Writes everything if the oldest has waited a minute, or this node has become the leader. Call it every second. */
     public synchronized void writeDue() {
+        var _ = writeFromDisk();
         if (urgent || unanswered.isPresent() || (!waiting.isEmpty() && Duration
                 .between(waiting.firstEntry().getValue().first(), clock.instant()).abs().compareTo(JOINED) >= 0)) {
-            var unused = write();
+            var _ = write();
         }
     }
 
@@ -109,8 +172,7 @@ public final class ActivityLog {
         if (unanswered.isEmpty()) {
             List<Activity> batch = Stream.generate(waiting::pollFirstEntry)
                     .limit(Math.min(waiting.size(), RecordActivity.MOST)).map(Map.Entry::getValue).toList();
-            unanswered = Optional.of(
-                    new Proposal("activity/" + ids.get(), actor, node, Optional.empty(), new RecordActivity(batch)));
+            unanswered = Optional.of(proposal(ids.get(), batch));
             urgent &= !waiting.isEmpty();
         }
         return store.propose(unanswered.get(), PATIENCE).thenAcceptAsync(this::answered)

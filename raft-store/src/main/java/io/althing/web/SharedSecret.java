@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ public final class SharedSecret {
     private final Optional<Path> file;
     private volatile Lines lines;
     private volatile @Nullable Stamp warned;
+    private volatile Predicate<String> revoked = _ -> false;
 
     private record Lines(Stamp stamp, List<String> tokens) {}
 
@@ -144,6 +146,12 @@ public final class SharedSecret {
         return "Bearer " + token;
     }
 
+    /** From now on it does not accept these tokens, whatever its lines are. */
+    public SharedSecret refusing(Predicate<String> tokens) {
+        revoked = tokens;
+        return this;
+    }
+
     /** Whether the other side shows a right one; takes equally long for every wrong one. */
     public boolean accepts(@Nullable String token) {
         if (token == null) {
@@ -154,6 +162,6 @@ public final class SharedSecret {
         for (String known : all()) {
             right |= MessageDigest.isEqual(bytes, known.getBytes(StandardCharsets.UTF_8));
         }
-        return right;
+        return right && !revoked.test(token);
     }
 }

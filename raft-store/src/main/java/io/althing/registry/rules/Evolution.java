@@ -59,7 +59,7 @@ final class Evolution {
             case Event.RegionHeard e -> RegionEvolution.heard(draft, e.region(), at);
             case Event.LocalRollbackReported e -> LocalRollbacks.reported(draft, e);
             case Event.TokenIssued e -> draft.put(Table.TOKENS, e.token().sha256().value(), e.token());
-            case Event.TokenRevoked e -> draft.delete(Table.TOKENS, e.sha256().value());
+            case Event.TokenRevoked e -> TokenDecisions.revoked(draft, e, at);
             case Event.DeliveryNoted e -> Subscriptions.noted(draft, e);
             case Event.TimePassed e -> draft.put(Table.CLOCK, Table.ONLY, new Clock(at.time(), e.agreedMillis()));
             case Event.ModelCreated e -> {

@@ -2,6 +2,7 @@ package io.althing.registry.rules;
 
 import io.althing.registry.AccessToken;
 import io.althing.registry.Actor;
+import io.althing.registry.Applied;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.CommandScope;
@@ -13,6 +14,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
+import io.althing.registry.RevokedToken;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.Table;
@@ -36,6 +38,10 @@ final class TokenDecisions {
         if (context.state().get(Table.TOKENS, command.sha256().value()).isPresent()) {
             return DecisionContext.refuse(new Rejection.AlreadyExists("token", command.sha256().value(),
                     "this token is in use already; make another one"));
+        }
+        if (context.state().get(Table.REVOKED_TOKENS, command.sha256().value()).isPresent()) {
+            return DecisionContext.refuse(new Rejection.AlreadyExists("token", command.sha256().value(),
+                    "this token was revoked for good; make another one"));
         }
         if (command.holder().isBlank()) {
             return DecisionContext.invalid("holder", command.holder(), "say whose token it is, by a pseudonymous id");
@@ -66,9 +72,21 @@ final class TokenDecisions {
     }
 
     static Outcome revoke(DecisionContext context, Command.RevokeToken command) {
-        return context.state().get(Table.TOKENS, command.sha256().value())
-                .map(token -> DecisionContext.accept(new Event.TokenRevoked(token.sha256(), token.holder())))
+        String digest = command.sha256().value();
+        return context.state().get(Table.TOKENS, digest).map(AccessToken::holder)
+                .or(() -> command.holder().filter(_ -> context.state().get(Table.REVOKED_TOKENS, digest).isEmpty()))
+                .map(holder -> DecisionContext.accept(new Event.TokenRevoked(command.sha256(), holder)))
                 .orElseGet(() -> DecisionContext.noSuch("token", command.sha256()));
+    }
+
+    /** An issued token is forgotten. Any other is remembered, since files still have it. */
+    static void revoked(Draft draft, Event.TokenRevoked event, Applied at) {
+        String digest = event.sha256().value();
+        if (draft.get(Table.TOKENS, digest).isPresent()) {
+            draft.delete(Table.TOKENS, digest);
+        } else {
+            draft.put(Table.REVOKED_TOKENS, digest, new RevokedToken(event.sha256(), event.holder(), at.time()));
+        }
     }
 
     /** Why the limits of a caller's roles forbid the command; empty if they do not. */
