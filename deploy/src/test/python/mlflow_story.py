@@ -15,6 +15,7 @@ from pathlib import Path
 
 import mlflow
 from mlflow.exceptions import MlflowException
+from mlflow.store.artifact.artifact_repository_registry import get_artifact_repository
 
 FILES = os.environ["MLFLOW_REGISTRY_URI"] + "/api/2.0/mlflow-artifacts/artifacts/"
 client = mlflow.MlflowClient()
@@ -48,8 +49,11 @@ class Story(unittest.TestCase):
         mlflow.register_model(logged.model_uri, self.name)
         with tempfile.TemporaryDirectory() as folder:
             mlflow.pyfunc.save_model(folder + "/model", **times(5))
-            mlflow.register_model(Path(folder, "model").as_uri(), self.name)
-            self.assertEqual([answer(f"models:/{self.name}/{n}") for n in (1, 2, 3, 4)], [2, 3, 4, 5])
+            self.refused("INVALID_PARAMETER_VALUE", mlflow.register_model, Path(folder, "model").as_uri(), self.name)
+            Path(folder, "model", "stop%20words.txt").write_text("the")
+            get_artifact_repository(f"{FILES}{self.id}/saved").log_artifacts(folder + "/model")
+        client.create_model_version(self.name, f"{FILES}{self.id}/saved")
+        self.assertEqual([answer(f"models:/{self.name}/{n}") for n in (1, 2, 3, 4)], [2, 3, 4, 5])
         client.set_registered_model_alias(self.name, "champion", 2)
         client.copy_model_version(f"models:/{self.name}@champion", self.id)
 
@@ -85,6 +89,13 @@ class Story(unittest.TestCase):
         self.assertEqual(client.create_model_version(self.id, "s3://models/churn").version, "4")
         client.delete_registered_model(self.id)
         self.refused("RESOURCE_DOES_NOT_EXIST", client.get_registered_model, self.id)
+
+    def test_a_client_with_a_workspace_uses_the_registry(self):
+        client.create_registered_model(self.name)
+        mlflow.set_workspace("team-a")
+        self.addCleanup(mlflow.set_workspace, None)
+
+        self.assertEqual(client.get_registered_model(self.name).name, self.name)
 
     def test_prompts_have_versions_and_aliases_and_are_no_models(self):
         long = "Answer {{question}}. " * 4000

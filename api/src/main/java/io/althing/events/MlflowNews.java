@@ -41,7 +41,8 @@ record MlflowNews(String kind, ObjectNode data) {
             } else if (event instanceof Event.VersionTagged e) {
                 e.tags().forEach(tag -> tags.put(tag.key(), tag.text(state)));
             } else if (event instanceof Event.OriginRecorded e) {
-                source = e.origin().source();
+                // a path in this registry is of no use without a host
+                source = e.origin().source().filter(address -> !address.startsWith("/api/"));
             }
         }
         boolean prompt = Prompts.marked(tags);
@@ -128,11 +129,12 @@ record MlflowNews(String kind, ObjectNode data) {
             return new MlflowNews(kind, kind.endsWith("set") ? data.put("value", "example_value") : data);
         }
         if (kind.startsWith("model_version")) {
-            data.put("source", "models:/example_model/1").put("run_id", "example_run");
+            data.put("source", "models:/123").put("run_id", "abcd1234abcd5678");
         } else if (kind.startsWith("prompt_version")) {
-            data.put("template", "Answer {{question}}");
+            data.put("template", "Hello {{name}}!");
         }
-        return created(kind.substring(0, kind.indexOf('.')), data, "a test of the webhook",
+        String entity = kind.substring(0, kind.indexOf('.'));
+        return created(entity, data, "An example " + entity.replace('_', ' '),
                 Map.of("example_key", "example_value"));
     }
 

@@ -93,10 +93,12 @@ public final class Call {
         return context.queryParams().entries();
     }
 
-    /** The scheme, host and port by which the caller reached this node, or the proxy in front of it. */
+    /** The address by which the caller reached this node, or the proxy in front of it, without a slash at the end. */
     public String origin() {
         return forwarded("X-Forwarded-Proto").orElse(context.request().scheme()) + "://"
-                + forwarded("X-Forwarded-Host").or(() -> header("Host")).orElse("localhost");
+                + forwarded("X-Forwarded-Host").or(() -> header("Host")).orElse("localhost")
+                + forwarded("X-Forwarded-Prefix")
+                        .map(path -> ("/" + path + "/").replaceAll("/+", "/").replaceFirst("/$", "")).orElse("");
     }
 
     private Optional<String> forwarded(String name) {

@@ -70,6 +70,12 @@ final class Aliases {
                             + " --despite-quarantine --reason TEXT")
                     .asException();
         }
+        if (!version.artifacts().isEmpty()
+                && (version.ioSchema().inputs().isEmpty() || version.ioSchema().outputs().isEmpty())) {
+            throw Refusals.invalid("Version " + version.version()
+                    + " cannot be rolled out: its inputs and outputs are not known."
+                    + " Register a version whose signature has both, as columns or tensors, or one with the tag althing.io-schema.");
+        }
         if (!version.ready() && !version.artifacts().isEmpty()
                 && version.createdAt().plus(COPYING).isAfter(api.clock().instant())) {
             throw Refusals.later("The version's files are still being copied to the regions.");

@@ -5,8 +5,10 @@ import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.althing.catalog.Prompts;
 import io.althing.http.Call;
 import io.althing.registry.TagText;
+import io.althing.registry.Texts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,7 +124,19 @@ final class Fields {
 
     /** The tag that the fields {@code key} and {@code value} give. */
     TagText tag() {
-        return new TagText(Names.tagKey(required("key")), text("value").orElse(""));
+        var tag = new TagText(Names.tagKey(required("key")), text("value").orElse(""));
+        int length = Texts.length(tag.value());
+        if (length > TagText.LONGEST) {
+            throw Refusals.invalid(
+                    (tag.key().equals(Prompts.TEXT) ? "The prompt's text" : "The value of the tag " + tag.key())
+                            + " is too long: it has " + length + " characters, and at most " + TagText.LONGEST
+                            + " are kept.");
+        }
+        return tag;
+    }
+
+    boolean marksPrompt() {
+        return tags().contains(new TagText(Prompts.MARK, "true"));
     }
 
     List<TagText> tags() {

@@ -21,14 +21,18 @@ import java.util.function.Function;
 
 /** The routes of MLflow's model registry. */
 public final class MlflowResource implements Resource {
+    /** The tag that says why a version is quarantined. It is not stored. */
+    public static final String QUARANTINE = "althing.quarantine";
+
     /** The release of MLflow whose API this is. */
-    private static final String RELEASE = "3.18.2";
+    private static final String RELEASE = "3.19.0";
     private static final List<String> BASES = List.of("/api/", "/ajax-api/");
     private static final String MODELS = "registered-models/";
     private static final String VERSIONS = "model-versions/";
 
     private final ApiContext api;
     private final ArtifactStore artifacts;
+    private final TrustedSources sources;
     private final MlflowWebhooks deliveries;
     private final Registrations registrations;
     private final Aliases aliases;
@@ -36,11 +40,12 @@ public final class MlflowResource implements Resource {
 
     /** @param webhooksAnywhere whether webhooks may send into private networks */
     public MlflowResource(ApiContext api, ArtifactStore artifacts, boolean webhooksAnywhere,
-            Optional<TrackingServer> tracking) {
+            TrustedSources sources) {
+        this.sources = sources;
         this.artifacts = artifacts;
         this.api = api;
         this.deliveries = new MlflowWebhooks(api, webhooksAnywhere);
-        this.registrations = new Registrations(artifacts, tracking, api.clock());
+        this.registrations = new Registrations(artifacts, sources, api.clock());
         this.aliases = new Aliases(api);
         this.hooks = new Hooks(api, deliveries);
     }
@@ -49,7 +54,8 @@ public final class MlflowResource implements Resource {
     public void bind(Routes routes) {
         routes.plain(HttpMethod.GET, "/health", call -> text("OK"));
         routes.plain(HttpMethod.GET, "/version", call -> text(RELEASE));
-        Json info = new Message().text("store_type", "Althing").with("workspaces_enabled", Json.bool(false))
+        // a client with a workspace for its runs speaks only to a registry that says it has workspaces; all share this one
+        Json info = new Message().text("store_type", "Althing").with("workspaces_enabled", Json.bool(true))
                 .with("artifact_serving_enabled", Json.bool(true)).with("multipart_uploads_enabled", Json.bool(false))
                 .with("multipart_downloads_enabled", Json.bool(false)).json();
         Map<String, Function<Exchange, Future<Answer>>> all = operations();
@@ -70,9 +76,6 @@ public final class MlflowResource implements Resource {
     }
 
     private Future<Answer> answer(Map<String, Function<Exchange, Future<Answer>>> all, Call call, String operation) {
-        if (call.header("X-MLFLOW-WORKSPACE").filter(name -> !name.isBlank() && !name.equals("default")).isPresent()) {
-            throw Refusals.invalid("Althing has no workspaces; unset MLFLOW_WORKSPACE.");
-        }
         String known = all.containsKey(operation)
                 ? operation
                 : operation.replaceFirst(" webhooks/[^/]+", " webhooks/ID");
@@ -104,7 +107,7 @@ public final class MlflowResource implements Resource {
         json.put("GET " + VERSIONS + "get", Versions::get);
         json.put("PATCH " + VERSIONS + "update", Versions::update);
         json.put("DELETE " + VERSIONS + "delete", Versions::delete);
-        json.put("GET " + VERSIONS + "get-download-uri", exchange -> Versions.location(exchange, artifacts));
+        json.put("GET " + VERSIONS + "get-download-uri", exchange -> Versions.location(exchange, artifacts, sources));
         json.put("POST " + VERSIONS + "transition-stage", Versions::transition);
         json.put("POST " + VERSIONS + "set-tag", Versions::setTag);
         json.put("DELETE " + VERSIONS + "delete-tag", Versions::deleteTag);

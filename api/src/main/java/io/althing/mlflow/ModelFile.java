@@ -19,11 +19,12 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  *
  * @param schema as MLServer has it, or as the signature has it for ONNX; without inputs or outputs if the signature does not give tensors
  * @param trainer the library that made the model, with its version
+ * @param graph the name of the ONNX file
  */
-record ModelFile(IoSchema schema, Optional<String> trainer, Optional<String> run) {
+record ModelFile(IoSchema schema, Optional<String> trainer, Optional<String> run, Optional<String> graph) {
     static final String NAME = "MLmodel";
     static final int MOST_BYTES = 1 << 20;
-    static final ModelFile NONE = new ModelFile(new IoSchema(List.of(), List.of()), Optional.empty(), Optional.empty());
+    static final ModelFile NONE = new ModelFile(IoSchema.EMPTY, Optional.empty(), Optional.empty(), Optional.empty());
 
     private static final int MOST_TENSORS = 256;
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -42,10 +43,30 @@ record ModelFile(IoSchema schema, Optional<String> trainer, Optional<String> run
                     new IoSchema(tensors(file, "inputs", onnx), tensors(file, "outputs", onnx)),
                     flavor.map(name -> name
                             + text(file, "flavors", name, name + "_version").map(version -> " " + version).orElse("")),
-                    text(file, "run_id"));
+                    text(file, "run_id"), text(file, "flavors", "onnx", "data"));
         } catch (YamlEngineException | JsonProcessingException | IllegalArgumentException | StackOverflowError e) {
             return NONE;
         }
+    }
+
+    /** An ONNX graph is what runs. The signature counts where it agrees, since it may fix lengths that the graph leaves open. */
+    ModelFile with(IoSchema declared) {
+        IoSchema both = new IoSchema(
+                schema.inputs().size() == declared.inputs().size() && agree(schema.inputs(), declared.inputs())
+                        ? schema.inputs()
+                        : declared.inputs(),
+                !schema.outputs().isEmpty() && agree(schema.outputs(), declared.outputs())
+                        ? schema.outputs()
+                        : declared.outputs());
+        return declared.inputs().isEmpty() || declared.outputs().isEmpty()
+                || declared.inputs().size() + declared.outputs().size() > MOST_TENSORS
+                        ? this
+                        : new ModelFile(both, trainer, run, graph);
+    }
+
+    private static boolean agree(List<IoSchema.Tensor> signature, List<IoSchema.Tensor> declared) {
+        return signature.stream().allMatch(told -> declared.stream().anyMatch(real -> real.name().equals(told.name())
+                && real.datatype().equals(told.datatype()) && real.shape().size() == told.shape().size()));
     }
 
     private static Optional<Object> at(Object file, String... path) {

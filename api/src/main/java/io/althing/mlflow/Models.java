@@ -25,7 +25,7 @@ final class Models {
         var command = new CatalogCommand.AddModel(ModelName.of(name), Names.title(name),
                 fields.text("description").orElse(""),
                 exchange.call().actor().id(), fields.tags());
-        return shown(exchange, name, exchange.change(view -> unlessTaken(view, name, command)));
+        return shown(exchange, name, exchange.change(view -> unlessTaken(view, name, fields.marksPrompt(), command)));
     }
 
     private static void refuseJob(Fields fields) {
@@ -34,11 +34,14 @@ final class Models {
         }
     }
 
-    private static Command unlessTaken(View view, String name, Command command) {
+    private static Command unlessTaken(View view, String name, boolean forPrompt, Command command) {
         view.find(name).ifPresent(taken -> {
-            throw Problem.of("already-exists", 409,
-                    (Prompts.is(view.state(), taken.model()) ? "Prompt" : "Registered Model") + " (name=" + name
-                            + ") already exists.")
+            boolean prompt = Prompts.is(view.state(), taken.model());
+            // clients rewrite the words "registered model" in what they say of a prompt
+            throw Problem.of("already-exists", 409, prompt == forPrompt
+                    ? (prompt ? "Prompt" : "Registered Model") + " (name=" + name + ") already exists."
+                    : "The name '" + name + "' is already taken by a " + (prompt ? "prompt" : "model")
+                            + ". A model and a prompt cannot have the same name.")
                     .asException();
         });
         return command;
@@ -57,6 +60,7 @@ final class Models {
                     return show(view, to);
                 })
                 : shown(exchange, to, exchange.change(view -> unlessTaken(view, to,
+                        Prompts.is(view.state(), named(exchange, view)),
                         new CatalogCommand.RenameModel(named(exchange, view), ModelName.of(to), Names.title(to)))));
     }
 

@@ -1,5 +1,6 @@
 package io.althing.mlflow;
 
+import io.althing.http.ProblemException;
 import io.althing.registry.AliasName;
 import io.althing.registry.DeclaredStage;
 import io.althing.registry.ModelName;
@@ -28,20 +29,31 @@ final class Names {
         if (!TAG_KEY.matcher(key).matches()) {
             throw Refusals.invalid("Invalid tag name '" + key + "'. Use letters, digits, spaces and _ - . : /");
         }
+        if (key.startsWith("..") || Arrays.stream(key.split("/", -1)).anyMatch(part -> part.matches("\\.{0,2}"))) {
+            throw Refusals.invalid(
+                    "Invalid tag name '" + key + "'. As a path it must be relative, without an empty part, . or ..");
+        }
         return key;
     }
 
     static AliasName alias(String name) {
         if (!AliasName.is(name)) {
-            throw Refusals.invalid(
-                    "Invalid alias name: '" + name + "'. Use up to 255 ASCII letters, digits, underscores and dashes.");
+            throw noAlias(name);
         }
         return new AliasName(name);
+    }
+
+    private static ProblemException noAlias(String name) {
+        return Refusals.invalid(
+                "Invalid alias name: '" + name + "'. Use up to 255 ASCII letters, digits, underscores and dashes.");
     }
 
     static AliasName newAlias(String name) {
         if (RESERVED.matcher(name).matches()) {
             throw Refusals.invalid("The alias name '" + name + "' is reserved.");
+        }
+        if (name.contains(".")) {
+            throw noAlias(name);
         }
         return alias(name);
     }

@@ -8,6 +8,7 @@ import io.althing.catalog.Prompts;
 import io.althing.http.Call;
 import io.althing.http.ProblemException;
 import io.althing.http.Problems;
+import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
@@ -18,10 +19,13 @@ import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Origin;
 import io.althing.registry.Sha256;
+import io.althing.registry.Table;
 import io.althing.registry.TagText;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionId;
 import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -30,6 +34,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -48,12 +53,17 @@ final class Registrations {
 
     /** A version's tag with its inputs and outputs, in place of the signature. */
     private static final String SCHEMA = "althing.io-schema";
+    /** The tags that become a part of the version, which never changes. */
+    static final Set<String> DEFINING = Set.of(FEATURES, COMPONENTS, BASE, SCHEMA);
+    /** What clients send as a prompt's source. */
+    private static final Set<String> PLACEHOLDERS = Set.of("dummy-source", "prompt-template");
     /** Fields by which {@code althing import} keeps a version's number and source. */
     private static final String NUMBER = "althing_number";
     private static final String FILES = "althing_files";
     private static final int REMEMBERED = 10_000;
 
     private final ArtifactStore artifacts;
+    private final TrustedSources sources;
     private final Optional<TrackingServer> tracking;
     private final InstantSource clock;
     /** The number that each request was last answered with, on a connection that was open. */
@@ -62,18 +72,24 @@ final class Registrations {
     /**
      * @param earlier the last version of the same request
      * @param newest whether the model has none after that
+     * @param logged the logged model that the source is from
      */
     private record Plan(ModelName model, Source source, Optional<VersionDetails> earlier, boolean newest,
-            boolean sameFiles) {
+            boolean sameFiles, Optional<String> logged) {
         Plan from(Source other) {
-            return new Plan(model, other, earlier, newest, sameFiles);
+            return new Plan(model, other, earlier, newest, sameFiles, logged);
         }
     }
 
     private record Result(long number, Json answer) {}
 
-    Registrations(ArtifactStore artifacts, Optional<TrackingServer> tracking, InstantSource clock) {
-        this.tracking = tracking;
+    private interface Parser<T> {
+        T parse(InputStream bytes) throws IOException;
+    }
+
+    Registrations(ArtifactStore artifacts, TrustedSources sources, InstantSource clock) {
+        this.sources = sources;
+        this.tracking = sources.tracking();
         this.artifacts = artifacts;
         this.clock = clock;
     }
@@ -117,13 +133,22 @@ final class Registrations {
             exchange.requireRight(view,
                     new CatalogCommand.EditModel(model, Optional.empty(), Optional.empty(), List.of(), List.of()));
         }
+        if (exchange.fields().text(FILES).isEmpty()
+                && Prompts.is(view.state(), model) != exchange.fields().marksPrompt()) {
+            throw Refusals.invalid("'" + view.name(model) + (exchange.fields().marksPrompt()
+                    ? "' is a model, so it takes no prompt as a version."
+                    : "' is a prompt, so it takes no model as a version."));
+        }
         Source source = Source.of(view, exchange.origin(), address);
         Optional<VersionDetails> earlier = VersionDetails.requested(view.state(), model, request);
         return new Plan(model, source, earlier, earlier.isPresent() && earlier.equals(view.newest(model)),
                 earlier.filter(version -> (Source.loggedModel(address).isPresent() && source.files().isEmpty())
                         || (view.row(version).artifacts().equals(source.files())
                                 && version.origin().location().equals(source.location())))
-                        .isPresent());
+                        .isPresent(),
+                source.original()
+                        .flatMap(row -> view.state().get(Table.VERSION_DETAILS, Table.key(row.model(), row.version())))
+                        .flatMap(details -> details.origin().loggedModel()).or(() -> Source.loggedModel(address)));
     }
 
     /** A copy without bytes would be the newest version, for which retention gives up a whole one. */
@@ -152,13 +177,17 @@ final class Registrations {
         if (tracking.isEmpty() || id.isEmpty()) {
             return Future.succeededFuture(command(exchange, plan, file, Optional.empty(), request));
         }
+        Optional<String> workspace = exchange.call().header(TrackingServer.WORKSPACE)
+                .filter(name -> name.matches("[\\w.-]+"));
         Duration patience = exchange.call().left().dividedBy(2);
         return exchange.call()
-                .here(CompletableFuture.supplyAsync(() -> tracking.orElseThrow().find(id.orElseThrow(), patience),
+                .here(CompletableFuture.supplyAsync(
+                        () -> tracking.orElseThrow().find(id.orElseThrow(), workspace, patience),
                         Thread::startVirtualThread))
                 .compose(logged -> exchange
                         .read(view -> logged.filter(any -> lacksFiles)
-                                .map(found -> plan.from(Source.located(view, exchange.origin(), found.location())))
+                                .map(found -> plan
+                                        .from(plan.source().located(view, exchange.origin(), found.location())))
                                 .orElse(plan))
                         .map(located -> command(exchange, located, file, logged.flatMap(TrackingServer.Logged::run),
                                 request)));
@@ -189,15 +218,38 @@ final class Registrations {
     }
 
     private Future<ModelFile> modelFile(Call call, Source source) {
-        return source.files().stream()
-                .filter(file -> source.original()
-                        .isEmpty() && file.name().equals(ModelFile.NAME) && file.size() <= ModelFile.MOST_BYTES)
-                .findFirst()
-                .map(file -> call.here(artifacts.obtain(file.digest(), call.left().dividedBy(2)))
-                        .compose(found -> call.aside(() -> ModelFile.of(Files.readAllBytes(found
-                                .orElseThrow(() -> Refusals
-                                        .later("The model's files are still being copied to this node.")))))))
-                .orElseGet(() -> Future.succeededFuture(ModelFile.NONE));
+        return file(source, ModelFile.NAME)
+                .filter(file -> source.original().isEmpty() && file.size() <= ModelFile.MOST_BYTES)
+                .map(file -> read(call, file, bytes -> ModelFile.of(bytes.readAllBytes())))
+                .orElseGet(() -> Future.succeededFuture(ModelFile.NONE))
+                .compose(described -> described.graph().flatMap(name -> file(source, name))
+                        .map(graph -> read(call, graph, OnnxGraph::schema).map(described::with))
+                        .orElseGet(() -> Future.succeededFuture(described)));
+    }
+
+    private static Optional<Artifact> file(Source source, String name) {
+        return source.files().stream().filter(file -> file.name().equals(name)).findFirst();
+    }
+
+    private <T> Future<T> read(Call call, Artifact file, Parser<T> parser) {
+        return call.here(artifacts.obtain(file.digest(), call.left().dividedBy(2))).compose(found -> call.aside(() -> {
+            try (InputStream bytes = Files.newInputStream(
+                    found.orElseThrow(
+                            () -> Refusals.later("The model's files are still being copied to this node.")))) {
+                return parser.parse(bytes);
+            }
+        }));
+    }
+
+    /** A version names no other run or logged model than the one that its files are from. */
+    private static void requireSame(Fields fields, String field, Optional<String> known) {
+        known.filter(real -> fields.text(FILES).isEmpty()
+                && fields.text(field).filter(given -> !given.equals(real)).isPresent())
+                .ifPresent(real -> {
+                    throw Refusals
+                            .invalid("Invalid model version source: '" + fields.required("source") + "'. Its " + field
+                                    + " is '" + real + "', and the request names another.");
+                });
     }
 
     private static <T> Optional<T> tagged(Fields fields, String key, Function<String, T> parser) {
@@ -209,22 +261,29 @@ final class Registrations {
         return Stream.of(text.split(",", -1)).map(String::strip).map(Dependency::new).toList();
     }
 
-    private static Command command(Exchange exchange, Plan plan, ModelFile file, Optional<String> loggedRun,
+    private Command command(Exchange exchange, Plan plan, ModelFile file, Optional<String> loggedRun,
             Sha256 request) {
         Fields fields = exchange.fields();
         Optional<ModelVersion> original = plan.source().original();
+        plan.source().outside().filter(address -> !(fields.marksPrompt() && PLACEHOLDERS.contains(address)))
+                .ifPresent(sources::require);
+        requireSame(fields, "run_id", original.map(version -> version.lineage().run().orElse("")).or(plan.source()::run)
+                .or(() -> plan.logged().flatMap(_ -> loggedRun.or(file::run))));
+        requireSame(fields, "model_id", plan.logged().or(() -> original.map(_ -> "")));
+        boolean imported = fields.text(FILES).isPresent();
         Lineage known = original.map(ModelVersion::lineage).orElseGet(Lineage::unknown);
         // a copy comes with its original's tags, and a base is a version of the same model
         boolean foreign = original.filter(version -> !version.model().equals(plan.model())).isPresent();
         var lineage = new Lineage(known.dataset(), known.trainer().or(file::trainer),
                 original.filter(version -> version.model().equals(plan.model())).map(ModelVersion::version),
-                fields.text("run_id").or(known::run).or(file::run).or(() -> loggedRun),
+                fields.text("run_id").or(known::run).or(file::run).or(() -> loggedRun).or(plan.source()::run),
                 known.code(), known.parameters(), known.datasets(),
                 tagged(fields, FEATURES, Registrations::dependencies).or(known::features),
                 tagged(fields, COMPONENTS, Registrations::dependencies).or(known::components),
                 tagged(fields, BASE, VersionId::new).or(known::base).filter(base -> !foreign));
         List<TagText> tags = fields.tags().stream()
-                .filter(tag -> !tag.key().equals(View.QUARANTINE) && !(foreign && tag.key().equals(BASE))).toList();
+                .filter(tag -> !tag.key().equals(MlflowResource.QUARANTINE) && !(foreign && tag.key().equals(BASE)))
+                .toList();
         IoSchema schema = tags.stream().filter(tag -> tag.key().equals(SCHEMA)).findFirst()
                 .map(tag -> schema(exchange.call(), tag.value()))
                 .or(() -> original.map(ModelVersion::ioSchema)).orElse(file.schema());
@@ -233,11 +292,10 @@ final class Registrations {
                 fields.text("description").orElse(""),
                 plan.source().files(), schema, lineage,
                 original.map(ModelVersion::metrics).orElseGet(TreeMap::new),
-                new Origin(fields.text("source"),
-                        plan.source().location()
-                                .or(() -> fields.text(FILES).filter(elsewhere -> plan.source().files().isEmpty())),
+                new Origin(imported ? fields.text("source") : Optional.of(plan.source().address()),
+                        imported ? plan.source().outside() : plan.source().location(),
                         fields.text("run_link"),
-                        fields.text("model_id"), Optional.of(request)),
+                        fields.text("model_id").or(plan::logged), Optional.of(request)),
                 tags);
     }
 

@@ -186,7 +186,7 @@ final class Searches {
                 () -> filter.on(Clause.NUMBER).allMatch(clause -> clause.matches(version.number()))
                         && filter.allows(RUN, () -> version.run().orElse(""))
                         && filter.allows(SOURCE, () -> view.source(version))
-                        && filter.allowsTags(key -> Optional.ofNullable(version.tags().get(key))));
+                        && filter.allowsTags(key -> view.tag(version, key)));
     }
 
     /** Reads rows until the reader returns false. */

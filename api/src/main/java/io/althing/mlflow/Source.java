@@ -1,5 +1,6 @@
 package io.althing.mlflow;
 
+import io.althing.catalog.Prompts;
 import io.althing.registry.Artifact;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
@@ -16,16 +17,17 @@ import java.util.regex.Pattern;
 /**
  * What the address of a new version leads to.
  *
+ * @param address as it is stored: it names a version by its number, and files in this registry without a host, which the caller chose
  * @param files none if they are elsewhere
  * @param original the version that the address names
  * @param location where the original's files are, if they are elsewhere
  */
-record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<String> location) {
+record Source(String address, List<Artifact> files, Optional<ModelVersion> original, Optional<String> location) {
     private static final int MOST_FILES = 400;
-    private static final Source ELSEWHERE = new Source(List.of(), Optional.empty(), Optional.empty());
     private static final Pattern LOGGED = Pattern.compile("models:/+(m-[0-9a-f]{32})/*");
     private static final Pattern REGISTERED = Pattern.compile("models:/+(?:([^/]+)/([^/]+)|([^/]+)@([^/@]+))/*");
-    private static final Pattern PROXIED = Pattern.compile("(https?://[^/]+)" + Pattern.quote(View.FILES) + "(.+?)/*");
+    private static final Pattern PROXIED = Pattern.compile("(https?://.+?)" + Pattern.quote(View.FILES) + "(.+?)/*");
+    private static final Pattern RUN = Pattern.compile("runs:/+([^/]+).*");
     private static final Pattern WITH_ID = Pattern.compile("[0-9a-f]{32}");
     private static final Pattern OUTSIDE = Pattern.compile("(^|[/\\\\:])\\.\\.($|[/\\\\?#])|\\x00");
     private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");
@@ -35,26 +37,46 @@ record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<St
         requireInside(address);
         Matcher logged = LOGGED.matcher(address);
         if (logged.matches()) {
-            return view.state().get(Table.LOGGED_MODELS, logged.group(1)).map(model -> uploaded(view, model.folder()))
-                    .orElse(ELSEWHERE);
+            return view.state().get(Table.LOGGED_MODELS, logged.group(1))
+                    .map(model -> uploaded(view, address, model.folder()))
+                    .orElseGet(() -> elsewhere(address));
         }
         Matcher registered = REGISTERED.matcher(address);
         if (registered.matches() && !LOGGED.matcher("models:/" + registered.group(1)).matches()) {
-            return copy(view, registered.group(3) != null
+            VersionDetails version = registered.group(3) != null
                     ? view.aliased(registered.group(3), registered.group(4))
-                    : named(view, registered.group(1), registered.group(2)));
+                    : named(view, registered.group(1), registered.group(2));
+            if (Prompts.is(view.state(), version.model())) {
+                throw Refusals.invalid(
+                        "Invalid model version source: '" + address + "'. It is a prompt, which has no model's files.");
+            }
+            return copy(view, "models:/" + view.name(version.model()) + "/" + version.number(), version);
         }
         Matcher proxied = PROXIED.matcher(address);
-        return proxied.matches()
-                ? proxied(view, decoded(proxied.group(2)), proxied.group(1).equalsIgnoreCase(origin))
-                : ELSEWHERE;
+        return Optional.of(proxied).filter(Matcher::matches)
+                .flatMap(found -> proxied(view, address.substring(found.end(1)),
+                        decoded(found.group(2)), found.group(1).equalsIgnoreCase(origin)))
+                .orElseGet(() -> elsewhere(address));
     }
 
-    /** The files at the place that a tracking server names. */
-    static Source located(View view, String origin, String location) {
-        Source here = PROXIED.matcher(location).matches() ? of(view, origin, location) : ELSEWHERE;
-        return new Source(here.files(), Optional.empty(),
-                Optional.of(location).filter(elsewhere -> here.files().isEmpty()));
+    private static Source elsewhere(String address) {
+        return new Source(address, List.of(), Optional.empty(), Optional.empty());
+    }
+
+    /** Where clients would load the version from; empty if its files are in this registry. */
+    Optional<String> outside() {
+        return Optional.of(location.orElse(address)).filter(_ -> files.isEmpty());
+    }
+
+    /** The run that an address such as {@code runs:/ID/model} names. */
+    Optional<String> run() {
+        return Optional.of(RUN.matcher(address)).filter(Matcher::matches).map(found -> found.group(1));
+    }
+
+    /** With the files at the place that a tracking server names. */
+    Source located(View view, String origin, String place) {
+        Source here = PROXIED.matcher(place).matches() ? of(view, origin, place) : elsewhere(place);
+        return new Source(address, here.files(), Optional.empty(), here.outside());
     }
 
     /** The id of the logged model that the address names. */
@@ -63,19 +85,20 @@ record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<St
     }
 
     /** Another host may be another node, or somebody else's server: only an id in the path tells that the folder is ours. */
-    private static Source proxied(View view, String path, boolean here) {
-        Source found = ELSEWHERE;
+    private static Optional<Source> proxied(View view, String address, String path, boolean here) {
+        Optional<Source> found = Optional.empty();
         if (path.startsWith(View.VERSIONS)) {
             found = view.state()
                     .get(Table.VERSION_DETAILS,
                             path.substring(View.VERSIONS.length()).replaceFirst("(?s)^([^/]+/[^/]+)/.*", "$1"))
                     .filter(version -> here && (path.equals(StoredFile.folderOf(version.model(), version.version()))
                             || decoded(view.location(version)).endsWith("/" + path)))
-                    .map(version -> copy(view, version)).orElse(ELSEWHERE);
+                    .map(version -> copy(view, address, version));
         } else if (here || WITH_ID.matcher(path).find()) {
-            found = uploaded(view, path);
+            found = Optional.of(uploaded(view, address, path));
         }
-        if (here && found.equals(ELSEWHERE)) {
+        found = found.filter(source -> !source.files().isEmpty());
+        if (here && found.isEmpty()) {
             throw Refusals.invalid("Invalid model version source: no files were uploaded to " + path + ".");
         }
         return found;
@@ -92,13 +115,13 @@ record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<St
                                 .notFound("No version of model " + model + " has the stage " + version + "."));
     }
 
-    private static Source copy(View view, VersionDetails version) {
+    private static Source copy(View view, String address, VersionDetails version) {
         ModelVersion row = view.row(version);
-        return new Source(row.artifacts(), Optional.of(row),
+        return new Source(address, row.artifacts(), Optional.of(row),
                 Optional.of(view.location(version)).filter(elsewhere -> row.artifacts().isEmpty()));
     }
 
-    private static Source uploaded(View view, String path) {
+    private static Source uploaded(View view, String address, String path) {
         List<StoredFile> files = view.state().get(Table.FILES, path).map(List::of).orElseGet(() -> view.state()
                 .range(Table.FILES, path + "/", Optional.empty(), MOST_FILES + 1).stream().map(RegistryState.Row::value)
                 .toList());
@@ -111,7 +134,7 @@ record Source(List<Artifact> files, Optional<ModelVersion> original, Optional<St
             throw Refusals.invalid("The files in " + path + " were uploaded by " + String.join(" and ", uploaders)
                     + ". A version takes one person's files, so that nobody adds code to another's model; log the model again.");
         }
-        return new Source(files.stream().map(file -> new Artifact(
+        return new Source(address, files.stream().map(file -> new Artifact(
                 file.path().substring(file.path().equals(path) ? path.lastIndexOf('/') + 1 : path.length() + 1),
                 "mlflow", file.digest(), file.size())).toList(),
                 Optional.empty(), Optional.empty());

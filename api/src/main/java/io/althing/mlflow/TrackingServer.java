@@ -23,13 +23,17 @@ import java.util.Optional;
  * @param user with a name, the secret is a password; otherwise it is a token
  */
 public record TrackingServer(URI url, Optional<String> user, Optional<SharedSecret> secret) {
+    /** The header that names the client's workspace. */
+    public static final String WORKSPACE = "X-MLFLOW-WORKSPACE";
+
     record Logged(String location, Optional<String> run) {}
 
-    /** Empty if the server does not know the id, which may be another server's. Blocks. */
-    Optional<Logged> find(String id, Duration patience) {
+    /** Empty if the server does not know the id in the client's workspace. Blocks. */
+    Optional<Logged> find(String id, Optional<String> workspace, Duration patience) {
         HttpRequest.Builder request = HttpRequest
                 .newBuilder(URI.create(url.toString().replaceFirst("/+$", "") + "/api/2.0/mlflow/logged-models/" + id))
                 .version(HttpClient.Version.HTTP_1_1).timeout(patience.plusMillis(1));
+        workspace.ifPresent(name -> request.header(WORKSPACE, name));
         secret.ifPresent(own -> request.header("Authorization",
                 user.map(name -> "Basic " + Base64.getEncoder()
                         .encodeToString((name + ":" + own.shown()).getBytes(StandardCharsets.UTF_8)))

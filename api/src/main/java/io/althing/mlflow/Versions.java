@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Operations on versions that exist. */
 final class Versions {
@@ -24,9 +25,12 @@ final class Versions {
         return exchange.read(view -> show(view, view.version(exchange.fields())));
     }
 
-    static Future<Json> location(Exchange exchange, ArtifactStore artifacts) {
+    static Future<Json> location(Exchange exchange, ArtifactStore artifacts, TrustedSources sources) {
         return exchange.read(view -> {
             VersionDetails version = view.version(exchange.fields());
+            if (view.row(version).artifacts().isEmpty()) {
+                sources.requireToKeepTokens(view.location(version));
+            }
             return Map.entry(view.location(version), view.row(version));
         }).compose(found -> held(exchange.call(), artifacts, found.getValue())
                 .map(held -> new Message().text("artifact_uri", found.getKey())
@@ -72,12 +76,21 @@ final class Versions {
 
     private static Future<Receipt> edit(Exchange exchange, Optional<String> description, List<TagText> tags,
             List<String> untag) {
-        if (untag.contains(View.QUARANTINE) || tags.stream().anyMatch(tag -> tag.key().equals(View.QUARANTINE))) {
-            throw Refusals.invalid("The tag " + View.QUARANTINE
+        if (untag.contains(MlflowResource.QUARANTINE)
+                || tags.stream().anyMatch(tag -> tag.key().equals(MlflowResource.QUARANTINE))) {
+            throw Refusals.invalid("The tag " + MlflowResource.QUARANTINE
                     + " shows a quarantine. It comes with althing rollback, and goes with althing version lift-quarantine.");
         }
-        return change(exchange, version -> new CatalogCommand.EditVersion(version.model(), version.version(),
-                description, tags, untag));
+        return change(exchange, version -> {
+            Stream.concat(untag.stream().filter(key -> version.tags().containsKey(key)),
+                    tags.stream().filter(tag -> !tag.value().equals(version.tags().get(tag.key()))).map(TagText::key))
+                    .filter(Registrations.DEFINING::contains).findFirst().ifPresent(key -> {
+                        throw Refusals.invalid("The tag " + key
+                                + " counts only when a version is registered. Register a new one with it:"
+                                + " mlflow.register_model(\"models:/NAME/" + version.number() + "\", NAME, tags=…).");
+                    });
+            return new CatalogCommand.EditVersion(version.model(), version.version(), description, tags, untag);
+        });
     }
 
     private static Future<Receipt> change(Exchange exchange, Function<VersionDetails, Command> command) {

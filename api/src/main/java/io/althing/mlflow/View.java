@@ -31,16 +31,13 @@ final class View {
     /** The proxy's folder with the files of each version. */
     static final String VERSIONS = StoredFile.VERSIONS + "/";
 
-    /** The tag that says why a version is quarantined. It is not stored. */
-    static final String QUARANTINE = "althing.quarantine";
-
     /** So many more keys cost about as much as one more range. */
     private static final int READ_AHEAD = 16;
 
     private final RegistryState state;
     private final String origin;
 
-    /** @param origin the scheme, host and port by which the client reaches this node */
+    /** @param origin the address by which the client reaches this node */
     View(RegistryState state, String origin) {
         int level = FeatureLevel.agreed(state);
         if (level < FeatureLevel.CATALOG) {
@@ -184,8 +181,13 @@ final class View {
         return files.size() == 1 && (written.equals(name) || Source.decoded(written).equals(name)) ? written : "";
     }
 
+    /** A source in this registry is stored as a path, and shown under the address that the reader uses. */
     String source(VersionDetails version) {
-        return version.origin().source().orElseGet(() -> location(version));
+        return version.origin().source()
+                .map(source -> source.startsWith(FILES) && !row(version).artifacts().isEmpty()
+                        ? origin + source
+                        : source)
+                .orElseGet(() -> location(version));
     }
 
     Json show(ModelDetails details) {
@@ -222,10 +224,16 @@ final class View {
                 .json();
     }
 
-    /** Its own tags, and {@link #QUARANTINE}. */
+    Optional<String> tag(VersionDetails version, String key) {
+        return key.equals(MlflowResource.QUARANTINE)
+                ? quarantine(version)
+                : Optional.ofNullable(version.tags().get(key));
+    }
+
+    /** Its own tags, and {@link MlflowResource#QUARANTINE}. */
     Map<String, String> tags(VersionDetails version) {
         var tags = new TreeMap<>(version.tags());
-        quarantine(version).ifPresent(why -> tags.put(QUARANTINE, why));
+        quarantine(version).ifPresent(why -> tags.put(MlflowResource.QUARANTINE, why));
         return tags;
     }
 

@@ -57,7 +57,8 @@ final class FileResource implements Resource {
                 (context, actor) -> transfers.receive(routes, context, actor, Optional.empty())
                         .onSuccess(stored -> routes.answer(context, actor,
                                 call -> put(call,
-                                        new CatalogCommand.PutFile(path(call), stored.digest(), stored.bytes()),
+                                        new CatalogCommand.PutFile(ClientPaths.usable(path(call)), stored.digest(),
+                                                stored.bytes()),
                                         transfers.patience()))));
         routes.plain(HttpMethod.DELETE, PROXY + "/*", call -> delete(call, path(call), call.requestId())
                 .recover(FileResource::goneAlready));
@@ -110,7 +111,7 @@ final class FileResource implements Resource {
 
     private static Future<Answer> children(Call call) {
         String folder = asked(call);
-        return call.list(state -> FileTree.children(state, folder),
+        return call.list(state -> FileTree.children(state, ClientPaths.stored(state, folder)),
                 children -> Json
                         .object(Map.of("files", Json.array(children.stream().map(FileResource::json).toList()))));
     }
@@ -124,7 +125,7 @@ final class FileResource implements Resource {
 
     private Future<?> download(Routes routes, RoutingContext context, Call call) {
         String path = path(call);
-        return call.read(state -> FileTree.file(state, path))
+        return call.read(state -> FileTree.file(state, ClientPaths.stored(state, path)))
                 .compose(read -> transfers.obtain(call,
                         read.value().orElseThrow(() -> Problems.notFound("file", path).asException()).digest()))
                 .map(found -> {

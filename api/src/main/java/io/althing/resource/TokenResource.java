@@ -115,7 +115,8 @@ final class TokenResource implements Resource {
         }
         Optional<Actor.Limits> limits = wanted.models().isEmpty() && wanted.regions().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Actor.Limits(wanted.models(), wanted.regions()));
+                : Optional.of(
+                        new Actor.Limits(wanted.models().stream().map(Titles::inLimits).toList(), wanted.regions()));
         var command = new Command.IssueToken(digest, wanted.holder(), wanted.kind(), wanted.roles(), limits,
                 wanted.expires().map(TokenResource::millis));
         var row = new Row<>("token", state -> state.get(Table.TOKENS, digest.value()), this::json,

@@ -40,7 +40,7 @@ class QuarantineTest {
 
         assertThat(view().aliased("digits", "latest").version()).isEqualTo(V1);
         assertThat(view().latest(DIGITS, List.of())).extracting(VersionDetails::version).containsExactly(V1);
-        assertThat(view().tags(view().version("digits", 3)).get(View.QUARANTINE)).startsWith("rolled back");
+        assertThat(view().tags(view().version("digits", 3)).get(MlflowResource.QUARANTINE)).startsWith("rolled back");
         assertThat(view().tags(view().version("digits", 1))).isEmpty();
     }
 

@@ -8,7 +8,10 @@ import io.althing.registry.Artifact;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.IoSchema;
+import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.Origin;
+import io.althing.registry.PromptTags;
 import io.althing.registry.Proposal;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
@@ -19,6 +22,7 @@ import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Receipt;
 import io.althing.store.StoreFailure;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -137,6 +142,126 @@ class RegistrationsTest {
 
         assertThat(rows(Table.ROLLOUTS)).hasSize(1);
         assertThat(rows(Table.ALIASES)).isEmpty();
+    }
+
+    private String refusedVersion(String source, String more) {
+        return olga.refused("POST", "model-versions/create",
+                "{'name': 'digits', 'source': '" + source + "'" + more + "}");
+    }
+
+    private JsonObject version(String number) {
+        return olga.get("model-versions/get?name=digits&version=" + number).getJsonObject("model_version");
+    }
+
+    @Test
+    void a_copy_names_its_original_by_number_and_has_no_other_run() {
+        olga.version("digits", "s3://a", ", 'run_id': 'r1', 'model_id': 'm-1'");
+        olga.ok("POST", "registered-models/alias", "{'name': 'digits', 'alias': 'next', 'version': 1}");
+
+        assertThat(version(olga.version("digits", "models:/digits@next", "")).getMap())
+                .containsEntry("source", "models:/digits/1").containsEntry("run_id", "r1")
+                .containsEntry("model_id", "m-1");
+        assertThat(List.of(refusedVersion("models:/digits/1", ", 'run_id': 'r2'"),
+                refusedVersion("models:/digits/1", ", 'model_id': 'm-2'"),
+                refusedVersion("runs:/r1/model", ", 'run_id': 'r2'")))
+                .allSatisfy(refusal -> assertThat(refusal).startsWith("400").contains("the request names another"));
+    }
+
+    @Test
+    void foreign_sources_and_unknown_logged_models_are_refused_with_the_setting_also_in_an_import() {
+        assertThat(refusedVersion("https://elsewhere.test/model", "")).startsWith("400").contains("api.mlflowSources");
+        assertThat(refusedVersion("models:/" + LOGGED, "")).startsWith("400").contains("api.mlflowTracking");
+        assertThat(new Client(region, Town.ADMIN).refused("POST", "model-versions/create",
+                "{'name': 'digits', 'source': 'runs:/r/m', 'althing_files': 'file:///m', 'althing_number': 1}"))
+                .contains("api.mlflowSources");
+        assertThat(rows(Table.VERSIONS)).isEmpty();
+    }
+
+    @Test
+    void a_stored_version_takes_no_token_to_a_foreign_host() throws IOException {
+        upload(Town.OPERATOR, "MLmodel", "flavors: {}");
+        String path = View.FILES + FOLDER;
+        assertThat(version(olga.version("digits", "https://elsewhere.test" + path, "")).getString("source"))
+                .isEqualTo(region.base() + path);
+
+        region.propose(Town.OPERATOR,
+                new CatalogCommand.AddVersion(Town.DIGITS, Optional.empty(), "", List.of(), IoSchema.EMPTY,
+                        Lineage.unknown(), new TreeMap<>(),
+                        new Origin(Optional.of("https://elsewhere.test/m"), Optional.empty(),
+                                Optional.empty(), Optional.empty(), Optional.empty()),
+                        List.of()));
+        assertThat(olga.refused("GET", "model-versions/get-download-uri?name=digits&version=2", ""))
+                .contains("api.mlflowSources");
+    }
+
+    @Test
+    void behind_a_proxy_with_a_path_addresses_have_that_path() throws IOException {
+        upload(Town.OPERATOR, "MLmodel", "flavors: {}");
+        olga.version("digits", "models:/" + LOGGED, "");
+
+        assertThat(region.as(Town.OPERATOR).with("X-Forwarded-Prefix", "/registry/")
+                .get("/api/2.0/mlflow/model-versions/get-download-uri?name=digits&version=1").json()
+                .getString("artifact_uri"))
+                .isEqualTo(region.base() + "/registry" + View.FILES + "althing-versions/digits/1");
+    }
+
+    @Test
+    void a_file_is_served_under_the_name_that_the_client_makes_of_its_own() throws IOException {
+        upload(Town.OPERATOR, "my%20data/stop%2520words.txt", "the");
+        olga.version("digits", region.base() + View.FILES + FOLDER, "");
+        var reader = region.as(Town.OPERATOR);
+
+        assertThat(reader.get("/api/2.0/mlflow-artifacts/artifacts?path=althing-versions/digits/1/my%20data").body())
+                .contains("stop%2520words.txt");
+        assertThat(reader.get(View.FILES + "althing-versions/digits/1/my%20data/stop%20words.txt").body())
+                .isEqualTo("the");
+        assertThat(olga.send("PUT", "../mlflow-artifacts/artifacts/a%23b", "x").body()).contains("cannot download");
+    }
+
+    @Test
+    void a_prompt_never_changes_and_mixes_with_no_model() {
+        String mark = "{'key': 'mlflow.prompt.is_prompt', 'value': 'true'}";
+        String text = ", 'tags': [" + mark + ", {'key': 'mlflow.prompt.text', 'value': '%s'}]";
+        olga.model("greet", mark);
+        olga.version("greet", "dummy-source", text.formatted("Hi"));
+
+        for (String key : PromptTags.ALL) {
+            String tag = "{'name': 'greet', 'version': 1, 'key': '" + key + "', 'value': 'Bye'}";
+            assertThat(List.of(olga.refused("POST", "model-versions/set-tag", tag),
+                    olga.refused("DELETE", "model-versions/delete-tag", tag)))
+                    .allMatch(refusal -> refusal.startsWith("400 INVALID_PARAMETER_VALUE"));
+        }
+        assertThat(refusedVersion("models:/greet/1", "")).contains("It is a prompt");
+        assertThat(refusedVersion("dummy-source", text.formatted("Hi"))).contains("takes no prompt");
+        assertThat(refusedVersion("dummy-source", text.formatted("x".repeat(100_001))))
+                .contains("The prompt's text is too long");
+        assertThat(olga.refused("POST", "registered-models/create", "{'name': 'greet'}")).contains("taken by a prompt");
+        assertThat(olga.refused("POST", "registered-models/create", "{'name': 'digits', 'tags': [" + mark + "]}"))
+                .contains("taken by a model");
+    }
+
+    @Test
+    void limits_count_characters() {
+        String most = "🙂".repeat(CatalogCommand.TEXT);
+        olga.ok("PATCH", "registered-models/update", "{'name': 'digits', 'description': '" + most + "'}");
+        olga.ok("POST", "registered-models/set-tag", "{'name': 'digits', 'key': 'k', 'value': '" + most + "'}");
+
+        assertThat(
+                olga.refused("PATCH", "registered-models/update", "{'name': 'digits', 'description': 'x" + most + "'}"))
+                .contains("5001 characters");
+    }
+
+    @Test
+    void names_that_mlflow_refuses_and_tags_that_would_change_nothing_are_refused() {
+        olga.version("digits", "s3://a", "");
+
+        assertThat(olga.refused("POST", "registered-models/alias", "{'name': 'digits', 'alias': 'a.b', 'version': 1}"))
+                .startsWith("400");
+        assertThat(List.of("../k", "/k", "a//b", "althing.io-schema", "althing.quarantine"))
+                .allSatisfy(key -> assertThat(
+                        olga.refused("POST", "model-versions/set-tag",
+                                "{'name': 'digits', 'version': 1, 'key': '" + key + "', 'value': 'v'}"))
+                        .startsWith("400"));
     }
 
     @Test

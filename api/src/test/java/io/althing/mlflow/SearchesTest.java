@@ -93,7 +93,8 @@ class SearchesTest {
         for (int i = 0; i < tags.size(); i++) {
             olga.version("Über churn", "s3://" + i, ", 'tags': [" + tags.get(i) + "]");
         }
-        olga.version("greeting", "s3://prompt", ", 'tags': [" + gold + "]");
+        olga.version("greeting", "dummy-source",
+                ", 'tags': [" + gold + ", {'key': 'mlflow.prompt.is_prompt', 'value': 'true'}]");
         olga.ok("POST", "model-versions/set-tag",
                 "{'name': 'Über churn', 'version': '5', 'key': 'grade', 'value': 'gold'}");
         olga.ok("DELETE", "model-versions/delete", "{'name': 'Über churn', 'version': '4'}");

@@ -15,6 +15,7 @@ import io.althing.http.Ulids;
 import io.althing.http.Wire;
 import io.althing.keys.SealingKeys;
 import io.althing.mlflow.MlflowResource;
+import io.althing.mlflow.TrustedSources;
 import io.althing.registry.Actor;
 import io.althing.registry.Command;
 import io.althing.registry.NodeId;
@@ -153,7 +154,7 @@ public final class TestRegion implements AutoCloseable {
                                         System::nanoTime),
                                 new LoneArchive(memory.audit(), data.resolve("cold"))),
                         new AgentPages(Peers.none(), InstantSource.system()),
-                        new MlflowResource(api, artifacts, true, Optional.empty())));
+                        new MlflowResource(api, artifacts, true, TrustedSources.NONE)));
         checkpoints.start();
     }
 

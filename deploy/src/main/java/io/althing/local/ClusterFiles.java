@@ -136,14 +136,15 @@ public record ClusterFiles(Path home, Ports ports, boolean plaintext) {
         return ports.regions().stream().map(r -> node(r) + "." + r + "@127.0.0.1:" + ports.raft(r)).toList();
     }
 
-    private NodeConfig nodeConfigOf(Region region) {
+    private NodeConfig nodeConfigOf(Region region) throws IOException {
+        MlflowSettings kept = MlflowSettings.in(nodeConfig(region));
         Map<String, String> dial = others(region).stream()
                 .collect(Collectors.toMap(ClusterFiles::node, other -> "127.0.0.1:" + ports.raftRelay(region, other)));
         List<URI> peers = others(region).stream().map(other -> URI.create(scheme() + ports.apiRelay(region, other)))
                 .toList();
         var api = new NodeConfig.Api("127.0.0.1", ports.api(region), peers, Optional.of(Path.of("node.token")),
                 Optional.of(Anonymous.AUDIT_LOG), Optional.empty(), Optional.empty(), List.of(), Optional.of(plaintext),
-                Optional.empty(), Optional.of(ports.pages(region)), Optional.of(true), Optional.empty());
+                Optional.empty(), Optional.of(ports.pages(region)), Optional.of(true), kept.tracking(), kept.sources());
         var audit = ConfigFiles.audit(Path.of("../keys/log.key"),
                 Optional.of(Path.of("../keys", region + ".cosigner.key")));
         return new NodeConfig(node(region), region.value(), Path.of("../genesis.json"), Path.of("node"),

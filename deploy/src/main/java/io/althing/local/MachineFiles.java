@@ -144,7 +144,7 @@ public record MachineFiles(Path home, Genesis genesis) {
                 .map(other -> MachinePort.API.at("https", other.peer())).toList();
         var api = new NodeConfig.Api("0.0.0.0", MachinePort.API.of(member.peer()), peers,
                 Optional.of(Path.of("node.token")), Optional.empty(), Optional.empty(), Optional.empty(), List.of(),
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
         var audit = ConfigFiles.audit(Path.of("keys/log.key"),
                 isFirst(member) ? Optional.of(Path.of("keys/cosigner.key")) : Optional.empty());
         return new NodeConfig(member.node().value(), member.region().value(), Path.of("genesis.json"),

@@ -4,6 +4,7 @@ import io.althing.client.WholePath;
 import io.althing.http.Anonymous;
 import io.althing.registry.Actor;
 import io.althing.registry.Genesis;
+import io.althing.mlflow.TrustedSources;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.security.OpenId;
@@ -37,7 +38,7 @@ public record NodeConfig(String node, String region,
         List<Hook> webhooks, Optional<Artifacts> artifacts) {
     /** @throws IllegalArgumentException if no region can have that name */
     public NodeConfig {
-        var unused = new Region(region);
+        var _ = new Region(region);
     }
 
     /** A node with artifacts on its disk. */
@@ -144,12 +145,14 @@ public record NodeConfig(String node, String region,
      * @param openId an identity provider whose tokens are taken as well
      * @param loopback a port of 127.0.0.1 on which the API and its pages are to be had over plain HTTP too, for browsers on this machine
      * @param mlflowWebhooksAnywhere whether webhooks made through MLflow's API may send into private networks
+     * @param mlflowSources hosts and folders outside Althing from which versions may be registered
      */
     public record Api(String host, int port,
             List<URI> peers, Optional<Path> token, Optional<Anonymous> anonymous, Optional<Path> certificate,
             Optional<Path> key, List<String> certificateFor,
             Optional<Boolean> plaintext, Optional<SignOn> openId, Optional<Integer> loopback,
-            Optional<Boolean> mlflowWebhooksAnywhere, Optional<TrackingConfig> mlflowTracking) {
+            Optional<Boolean> mlflowWebhooksAnywhere, Optional<TrackingConfig> mlflowTracking,
+            List<String> mlflowSources) {
         private static final Pattern HOST_NAME = Pattern
                 .compile("(?![\\d.]+$)(?:(?!-)[\\p{Alnum}-]{1,63}(?<!-)(?:\\.(?!$)|$))+");
 
@@ -162,6 +165,7 @@ public record NodeConfig(String node, String region,
                 throw new IllegalArgumentException("loopback needs a port of its own; " + port + " is the API's");
             }
             peers.forEach(peer -> ConfigFile.requireAddress("one of peers", peer));
+            mlflowSources.forEach(TrustedSources::requirePlace);
             if (certificate.isPresent() != key.isPresent()) {
                 throw new IllegalArgumentException("certificate and key go together; give both or neither");
             }
@@ -177,7 +181,8 @@ public record NodeConfig(String node, String region,
         private Api beside(Path file) {
             return new Api(host, port, peers, token.map(file::resolveSibling), anonymous,
                     certificate.map(file::resolveSibling), key.map(file::resolveSibling), certificateFor, plaintext,
-                    openId, loopback, mlflowWebhooksAnywhere, mlflowTracking.map(server -> server.beside(file)));
+                    openId, loopback, mlflowWebhooksAnywhere, mlflowTracking.map(server -> server.beside(file)),
+                    mlflowSources);
         }
     }
 

@@ -22,6 +22,7 @@ import io.althing.http.Ulids;
 import io.althing.http.Wire;
 import io.althing.mlflow.MlflowResource;
 import io.althing.mlflow.TrackingServer;
+import io.althing.mlflow.TrustedSources;
 import io.althing.planner.PlannerSettings;
 import io.althing.planner.RolloutPlanner;
 import io.althing.raft.FatalError;
@@ -250,7 +251,7 @@ public final class NodeMain implements AutoCloseable {
                         new ReplicationGroup(new RaftMembership(raft.raft()), replica),
                         checkpoints, new AuditServices(search, archive), new AgentPages(peers, clock),
                         new MlflowResource(api, artifacts, config.api().mlflowWebhooksAnywhere().orElse(false),
-                                tracking(config)))));
+                                new TrustedSources(config.api().mlflowSources(), tracking(config))))));
         CertificateWatch.start(raft.raft(), certificates, checks, meters, server::reloadCertificate);
         checkpoints.start();
     }

@@ -10,7 +10,10 @@ public record ModelName(String value) implements Comparable<ModelName> {
     public ModelName {
         if (!is(value)) {
             throw new IllegalArgumentException("'" + value
-                    + "' is not a model name: a letter or digit, then up to 127 letters, digits, dots, dashes or underscores");
+                    + "' is not a model name: a letter or digit, then up to 127 letters, digits, dots, dashes or underscores"
+                    + (!value.isBlank() && !value.contains("/") && !value.contains(":")
+                            ? ". If MLflow's clients call a model so, its name is " + of(value)
+                            : ""));
         }
     }
 

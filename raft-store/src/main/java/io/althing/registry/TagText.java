@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Optional;
 
 /** A tag as a command sets it. */
-public record TagText(@MaxSize(250) String key, @MaxSize(100_000) String value) {
+public record TagText(@MaxSize(250) String key, @MaxSize(TagText.LONGEST) String value) {
+    /** Characters of a value. */
+    public static final int LONGEST = 100_000;
     /** A version's longer values, such as prompts, travel as blobs: an audit entry holds 64 KiB. */
     private static final int INLINE = 1000;
 

@@ -160,7 +160,7 @@ public record NodeFiles(Path home, String adminToken, Wire wire, List<Place> see
         List<URI> peers = seeds.stream().filter(seed -> !seed.equals(place)).map(Place::api).toList();
         var api = new NodeConfig.Api(place.api().getHost(), place.api().getPort(), peers, Optional.empty(),
                 Optional.of(Anonymous.EVERYTHING), Optional.empty(), Optional.empty(), List.of(), Optional.of(true),
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
         var audit = ConfigFiles.audit(Path.of("../keys/log.key"),
                 cosignsFor.map(region -> Path.of("../keys", region + ".cosigner.key")));
         var transport = new TransportConfig(Optional.of(wire == Wire.TLS ? Security.TLS : Security.PLAINTEXT),

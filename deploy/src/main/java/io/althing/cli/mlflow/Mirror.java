@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.registry.CatalogCommand;
 import io.althing.registry.ModelName;
+import io.althing.registry.Texts;
 import io.althing.registry.rules.GovernedAlias;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +37,8 @@ final class Mirror {
     private static final List<String> TIMES = List.of("creation_timestamp", "last_updated_timestamp");
     /** Each try of a refused version copies its files again. */
     private static final int PASSES_BETWEEN_TRIES = 60;
-    private static final List<String> OWN_TAGS = List.of(Registered.FROM, Registered.CREATED, Registered.PASSED);
+    private static final List<String> OWN_TAGS = List.of(Registered.FROM, Registered.CREATED, Registered.PASSED,
+            Registered.QUARANTINE);
 
     private final VersionCopy copy;
     private final String source;
@@ -180,7 +183,7 @@ final class Mirror {
         request.withArray("tags").addObject().put("key", Registered.CREATED).put("value",
                 model.path(TIMES.getFirst()).asText());
         if (!dryRun) {
-            copy.to().write("POST", MODELS + "create", request);
+            copy.create("registered-models", request);
         }
         models++;
         return new Registered(request, Collections.emptySortedMap());
@@ -304,10 +307,11 @@ final class Mirror {
     }
 
     private void describe(String noun, JsonNode before, JsonNode now, JsonNode there) {
-        String subject = (now.path("name").asText() + " " + now.path("version").asText()).strip();
-        if (differs("description", now, there)) {
+        String subject = subject(now);
+        // an export leaves the server a description of which the import has the beginning
+        if (!beginning(now).equals(beginning(there))) {
             attempt(subject, () -> change("PATCH", noun + "update",
-                    key(now).put("description", now.path("description").asText(""))));
+                    key(now).put("description", description(now))));
         }
         follow(tags(before), tags(now), tags(there),
                 (tag, value) -> attempt(subject,
@@ -359,10 +363,32 @@ final class Mirror {
         return item.has("version") ? key.put("version", item.path("version").asText()) : key;
     }
 
-    private static ObjectNode described(JsonNode item) {
+    private static String subject(JsonNode item) {
+        return (item.path("name").asText() + " " + item.path("version").asText()).strip();
+    }
+
+    /** As much of the description as Althing keeps. */
+    private static String beginning(JsonNode item) {
+        String text = item.path("description").asText("");
+        return text.substring(0, text.offsetByCodePoints(0, Math.min(CatalogCommand.TEXT, Texts.length(text))));
+    }
+
+    private String description(JsonNode item) {
+        String kept = beginning(item);
+        if (kept.length() < item.path("description").asText("").length()) {
+            copy.progress().accept(
+                    "warning: " + subject(item) + ": the description is cut to " + CatalogCommand.TEXT + " characters");
+        }
+        return kept;
+    }
+
+    private ObjectNode described(JsonNode item) {
         ObjectNode request = JsonNodes.object().put("name", item.path("name").asText()).put("description",
-                item.path("description").asText(""));
-        tags(item).forEach((key, value) -> request.withArray("tags").addObject().put("key", key).put("value", value));
+                description(item));
+        Map<String, String> tags = tags(item);
+        Optional.ofNullable(Registered.tags(item).get(Registered.QUARANTINE))
+                .ifPresent(why -> tags.put(Registered.QUARANTINE, why));
+        tags.forEach((key, value) -> request.withArray("tags").addObject().put("key", key).put("value", value));
         return request;
     }
 

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /** The commands {@code import mlflow} and {@code export mlflow}. */
 public final class MoveCommands {
-    private static final String CREDENTIALS = "MLflow's server gets MLFLOW_TRACKING_USERNAME and MLFLOW_TRACKING_PASSWORD, or MLFLOW_TRACKING_TOKEN.";
+    private static final String CREDENTIALS = "MLflow's server gets MLFLOW_TRACKING_USERNAME and MLFLOW_TRACKING_PASSWORD, or MLFLOW_TRACKING_TOKEN, and MLFLOW_WORKSPACE.";
     private static final String DRY_RUN = "only say what would be copied";
     private static final Duration BETWEEN_PASSES = Duration.ofSeconds(10);
 
@@ -42,7 +42,7 @@ public final class MoveCommands {
             Server stock = stock(from);
             var mirror = new Mirror(
                     new VersionCopy(stock, node(cluster, cluster.client("admin")), true, cluster::progress),
-                    stock.base(), name(cluster), dryRun);
+                    stock.name(), name(cluster), dryRun);
             Mirror.Result first = mirror.pass();
             if (follow) {
                 follow(cluster, mirror, first);
@@ -60,7 +60,7 @@ public final class MoveCommands {
             Server stock = stock(to);
             return print(cluster,
                     new Mirror(new VersionCopy(node(cluster, cluster.reader()), stock, false, cluster::progress),
-                            name(cluster), stock.base(), dryRun).pass(),
+                            name(cluster), stock.name(), dryRun).pass(),
                     dryRun);
         }
     }
@@ -125,7 +125,16 @@ public final class MoveCommands {
                 .flatMap(user -> variable("PASSWORD").map(password -> user + ":" + password))
                 .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
                 .or(() -> variable("TOKEN").map(token -> SharedSecret.of(token).bearer()));
-        return new Server(address.replaceFirst("/+$", ""), Http.client(), () -> authorization);
+        return new Server(address.replaceFirst("/+$", ""), Http.client(), () -> authorization, workspace());
+    }
+
+    private static Optional<String> workspace() {
+        Optional<String> name = Optional.ofNullable(System.getenv("MLFLOW_WORKSPACE")).map(String::strip)
+                .filter(text -> !text.isEmpty() && !text.equals("default"));
+        if (name.filter(text -> !text.matches("[\\w.-]+")).isPresent()) {
+            throw UserError.usage("MLFLOW_WORKSPACE is no name of a workspace");
+        }
+        return name;
     }
 
     private static boolean hasHostAndPort(String address) {

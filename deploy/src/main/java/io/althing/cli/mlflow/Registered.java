@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.catalog.Prompts;
 import io.althing.client.JsonNodes;
+import io.althing.mlflow.MlflowResource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ record Registered(JsonNode model, SortedMap<Long, JsonNode> versions) {
 
     /** An exported model's tag with a number that MLflow's server has given away. Each try to learn it uses one up. */
     static final String PASSED = "althing.passed-number";
+
+    /** An export gives it to a quarantined version. Althing derives it, and stores none. */
+    static final String QUARANTINE = MlflowResource.QUARANTINE;
 
     private static final long CLOCKS_APART_MILLIS = 60_000;
     private static final String PROMPTS = "tag.`" + Prompts.MARK + "` = 'true'";

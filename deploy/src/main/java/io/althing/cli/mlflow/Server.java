@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
+import io.althing.mlflow.TrackingServer;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -27,8 +28,9 @@ import java.util.function.Supplier;
  *
  * @param base without a slash at the end
  * @param authorization the value of that header
+ * @param workspace empty for the server's default
  */
-record Server(String base, HttpClient http, Supplier<Optional<String>> authorization) {
+record Server(String base, HttpClient http, Supplier<Optional<String>> authorization, Optional<String> workspace) {
     static final String FILES = "/api/2.0/mlflow-artifacts/artifacts";
 
     private static final String API = "/api/2.0/mlflow/";
@@ -36,6 +38,15 @@ record Server(String base, HttpClient http, Supplier<Optional<String>> authoriza
     private static final int TRIES = 8;
     /** Bytes a second of the slowest upload. */
     private static final int SLOWEST = 64 << 10;
+
+    Server(String base, HttpClient http, Supplier<Optional<String>> authorization) {
+        this(base, http, authorization, Optional.empty());
+    }
+
+    /** What tells its registry from others. */
+    String name() {
+        return base + workspace.map(name -> "#" + name).orElse("");
+    }
 
     static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
@@ -103,6 +114,7 @@ record Server(String base, HttpClient http, Supplier<Optional<String>> authoriza
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address)).version(HttpClient.Version.HTTP_1_1)
                 .timeout(PATIENCE);
         authorization.get().ifPresent(value -> request.header("Authorization", value));
+        workspace.ifPresent(name -> request.header(TrackingServer.WORKSPACE, name));
         return request;
     }
 

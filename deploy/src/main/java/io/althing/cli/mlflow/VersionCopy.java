@@ -7,6 +7,8 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.ModelName;
+import io.althing.registry.PromptTags;
+import io.althing.registry.rules.VersionNumbers;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +29,6 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
     private static final String EXPERIMENT = "althing-export";
     /** Regions may still be fetching the files of a younger version. */
     private static final Duration COPYING = Duration.ofMinutes(10);
-    private static final int LONGEST_GAP = 1000;
     private static final int MOST_FILES = 400;
     private static final long LARGE = 16 << 20;
     private static final Pattern LOGGED = Pattern.compile("(?<=/)m-[0-9a-f]{32}(?=/|$)");
@@ -87,7 +88,11 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
             JsonNode logged = to.write("POST", "logged-models", JsonNodes.object().put("experiment_id", experiment()))
                     .at("/model/info");
             String id = logged.path("model_id").asText();
-            String copied = holder.copy(files.get(), logged.path("artifact_uri").asText().replaceFirst("[^/]*/+", ""))
+            String place = logged.path("artifact_uri").asText();
+            String copied = holder
+                    .copy(files.get(), within.proxied(place).orElseThrow(() -> new UserError(ExitCode.REFUSED,
+                            to.base() + " keeps the experiment " + EXPERIMENT + " at " + place
+                                    + ", not behind its artifact proxy")))
                     .orElseThrow(() -> new UserError(ExitCode.REFUSED, "its files are gone"));
             to.write("PATCH", "logged-models/" + id,
                     JsonNodes.object().put("model_id", id).put("status", "LOGGED_MODEL_READY"));
@@ -108,14 +113,42 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
 
     private String experiment() {
         return to.find("experiments/get-by-name?experiment_name=" + EXPERIMENT).map(found -> found.path("experiment"))
-                .orElseGet(() -> to.write("POST", "experiments/create",
-                        JsonNodes.object().put("name", EXPERIMENT).put("artifact_location",
-                                "mlflow-artifacts:/" + EXPERIMENT)))
-                .path("experiment_id").asText();
+                .orElseGet(this::newExperiment).path("experiment_id").asText();
+    }
+
+    /** A server with workspaces chooses the location itself. */
+    private JsonNode newExperiment() {
+        ObjectNode request = JsonNodes.object().put("name", EXPERIMENT);
+        try {
+            return to.write("POST", "experiments/create",
+                    request.deepCopy().put("artifact_location", "mlflow-artifacts:/" + EXPERIMENT));
+        } catch (UserError refused) {
+            if (refused.exitCode() != ExitCode.REFUSED) {
+                throw refused;
+            }
+            return to.write("POST", "experiments/create", request);
+        }
     }
 
     private JsonNode post(ObjectNode request) {
-        return to.write("POST", "model-versions/create", request).path("model_version");
+        return create("model-versions", request).path("model_version");
+    }
+
+    /**
+     * Creates a model or version. If Althing refuses it, the request loses the tags that only describe: they are set one by one afterwards,
+     * so that an unfit one costs only itself.
+     */
+    JsonNode create(String noun, ObjectNode request) {
+        try {
+            return to.write("POST", noun + "/create", request);
+        } catch (UserError refused) {
+            if (!importing || refused.exitCode() != ExitCode.REFUSED) {
+                throw refused;
+            }
+            request.withArray("tags").removeIf(tag -> !tag.path("key").asText().startsWith("althing.")
+                    && !PromptTags.ALL.contains(tag.path("key").asText()));
+            return to.write("POST", noun + "/create", request);
+        }
     }
 
     /** MLflow's server chooses numbers itself, so a gap is made by versions that are deleted again. */
@@ -140,7 +173,7 @@ record VersionCopy(Server from, Server to, boolean importing, Consumer<String> p
                                 .put("value", Long.toString(given)));
                 throw passed();
             }
-            if (number - given > LONGEST_GAP) {
+            if (number - given > VersionNumbers.LONGEST_GAP) {
                 throw new UserError(ExitCode.REFUSED,
                         to.base() + " has reached number " + given + ", and cannot give this one");
             }

@@ -3,16 +3,20 @@ package io.althing.cli.mlflow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpServer;
 import io.althing.client.JsonNodes;
 import io.althing.node.EmbeddedNodes;
 import io.althing.registry.ModelName;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -170,6 +174,43 @@ class MirrorTest {
         write(stock, "PATCH", "registered-models/update", "description", "changed");
         assertThat(following.pass().problems()).isEmpty();
         assertThat(at(ours).versions()).isEmpty();
+    }
+
+    @Test
+    void a_long_description_is_cut_and_an_unfit_tag_costs_only_itself() throws IOException {
+        ObjectNode item = JsonNodes.object().put("name", NAME).put("description", "🙂".repeat(7000))
+                .put("creation_timestamp", 1000).put("last_updated_timestamp", 1000);
+        item.withArray("tags").addObject().put("key", "team").put("value", "a");
+        item.withArray("tags").addObject().put("key", "../unfit").put("value", "b");
+        ObjectNode answer = JsonNodes.object().put("artifact_uri", "s3://1").set("registered_model", item);
+        answer.putArray("registered_models").add(item);
+        answer.putArray("model_versions")
+                .add(item.deepCopy().put("version", "1").put("source", "s3://1").put("current_stage", "None"));
+        HttpServer source = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.sendResponseHeaders(200, 0);
+                        JsonNodes.mapper().writeValue(exchange.getResponseBody(), answer);
+                    }
+                });
+        source.start();
+        try {
+            List<String> said = new ArrayList<>();
+            var copy = new VersionCopy(
+                    new Server("http://127.0.0.1:" + source.getAddress().getPort(), stock.http(), Optional::empty),
+                    ours, true, said::add);
+
+            assertThat(new Mirror(copy, "cards", "ours", false).pass().problems()).hasSize(2)
+                    .allMatch(problem -> problem.contains("../unfit"));
+            assertThat(said).filteredOn(line -> line.contains("is cut")).hasSize(2);
+            assertThat(List.of(at(ours).model(), at(ours).versions().get(1L))).allSatisfy(copied -> {
+                assertThat(copied.path("description").asText()).isEqualTo("🙂".repeat(5000));
+                assertThat(Registered.tags(copied)).containsEntry("team", "a");
+            });
+            assertThat(new Mirror(copy, "cards", "ours", false).pass().nothing()).isTrue();
+        } finally {
+            source.stop(0);
+        }
     }
 
     @Test

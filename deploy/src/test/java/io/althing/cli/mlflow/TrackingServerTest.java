@@ -15,11 +15,13 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TrackingServerTest {
     private static final String KNOWN = "m-" + "a".repeat(32);
+    private static final String IN_WORKSPACE = "m-" + "c".repeat(32);
     private static final String FORBIDDEN = "m-" + "f".repeat(32);
 
     private static HttpServer tracking() throws IOException {
@@ -32,8 +34,12 @@ class TrackingServerTest {
                     exchange.sendResponseHeaders(403, -1);
                     return;
                 }
-                exchange.sendResponseHeaders(path.endsWith(KNOWN) ? 200 : 404, 0);
-                String body = path.endsWith(KNOWN)
+                boolean known = path
+                        .endsWith("team-a".equals(exchange.getRequestHeaders().getFirst("X-MLFLOW-WORKSPACE"))
+                                ? IN_WORKSPACE
+                                : KNOWN);
+                exchange.sendResponseHeaders(known ? 200 : 404, 0);
+                String body = known
                         ? "{'model': {'info': {'artifact_uri': 's3://models/a', 'source_run_id': 'run-1'}}}"
                         : "{'error_code': 'RESOURCE_DOES_NOT_EXIST'}";
                 exchange.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
@@ -69,7 +75,11 @@ class TrackingServerTest {
                     .startsWith("1 ");
             assertThatThrownBy(() -> registered(node, FORBIDDEN)).hasMessageContainingAll("answers 403",
                     "api.mlflowTracking");
-            assertThat(registered(node, "m-" + "b".repeat(32))).startsWith("2  models:/m-b");
+            assertThatThrownBy(() -> registered(node, "m-" + "b".repeat(32)))
+                    .hasMessageContainingAll("does not know the logged model", "api.mlflowTracking");
+            assertThat(registered(new Server(node.base(), Http.client(), node.authorization(), Optional.of("team-a")),
+                    IN_WORKSPACE))
+                    .isEqualTo("2 run-1 s3://models/a");
         } finally {
             tracking.stop(0);
         }
