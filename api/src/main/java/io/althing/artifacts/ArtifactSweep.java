@@ -31,9 +31,10 @@ import org.slf4j.LoggerFactory;
 public final class ArtifactSweep implements Runnable {
     /** How often that is worth a look. */
     public static final Duration EVERY = Duration.ofHours(1);
+    /** How long an upload that nothing names is usually kept. */
+    public static final Duration GRACE = Duration.ofDays(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(ArtifactSweep.class);
-    private static final Duration GRACE = Duration.ofDays(1);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     /** The rest waits for the next run. */
     private static final int AT_ONCE = 10_000;
@@ -55,7 +56,7 @@ public final class ArtifactSweep implements Runnable {
     @Override
     public void run() {
         try {
-            long freed = sweep(Optional.empty()).freedBytes();
+            long freed = sweep(Optional.empty(), GRACE).freedBytes();
             if (freed > 0) {
                 LOG.info("deleted {} bytes of artifacts that this region need not keep",
                         freed);
@@ -82,8 +83,12 @@ public final class ArtifactSweep implements Runnable {
         }
     }
 
-    /** Blocks, and needs a quorum. */
-    public Result sweep(Optional<String> caller) throws IOException {
+    /**
+     * Blocks, and needs a quorum.
+     *
+     * @param grace for which an upload waits for the version or file that is to name it
+     */
+    public Result sweep(Optional<String> caller, Duration grace) throws IOException {
         Instant now = clock.instant();
         List<Forgotten> forgotten = new ArrayList<>();
         for (ModelVersion version : read(
@@ -94,18 +99,18 @@ public final class ArtifactSweep implements Runnable {
         }
         Set<Sha256> named = read(
                 state -> KeptVersions.digests(state, reporter.region(), now).collect(Collectors.toSet()));
-        return new Result(forgotten, artifacts.sweep(named, now.minus(GRACE), caller),
+        return new Result(forgotten, artifacts.sweep(named, now.minus(grace), caller),
                 artifacts.sweepable(named, Instant.MAX));
     }
 
     /** What {@link #sweep} would do, under the region's policies or under one rule for all models. Changes nothing. */
-    public Result preview(Optional<RegionPolicy.Retention> rule) throws IOException {
+    public Result preview(Optional<RegionPolicy.Retention> rule, Duration grace) throws IOException {
         Instant now = clock.instant();
         Function<RegistryState, KeptVersions> kept = state -> rule.map(tried -> new KeptVersions(state, tried, now))
                 .orElseGet(() -> new KeptVersions(state, reporter.region(), now));
         Set<Sha256> named = read(
                 state -> KeptVersions.digests(state, kept.apply(state)::keeps).collect(Collectors.toSet()));
-        long freed = artifacts.sweepable(named, now.minus(GRACE));
+        long freed = artifacts.sweepable(named, now.minus(grace));
         return new Result(read(state -> forgettable(state, kept.apply(state))).stream().map(Forgotten::of).toList(),
                 freed,
                 artifacts.sweepable(named, Instant.MAX) - freed);

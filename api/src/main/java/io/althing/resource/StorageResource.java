@@ -40,12 +40,18 @@ final class StorageResource implements Resource {
     public void bind(Routes routes) {
         routes.plain(HttpMethod.GET, "/v1/storage",
                 call -> call.read(state -> true).compose(fresh -> slowly(call, this::usage)));
-        routes.plain(HttpMethod.GET, PRUNE, call -> slowly(call, () -> sweep.preview(rule(call))));
+        routes.plain(HttpMethod.GET, PRUNE, call -> slowly(call, () -> sweep.preview(rule(call), grace(call))));
         routes.plain(HttpMethod.POST, PRUNE, call -> {
             call.requireAdmin();
             return call.confirmCaller()
-                    .compose(confirmed -> slowly(call, () -> sweep.sweep(Optional.of(call.actor().id()))));
+                    .compose(confirmed -> slowly(call, () -> sweep.sweep(Optional.of(call.actor().id()), grace(call))));
         });
+    }
+
+    /** A node whose disk is nearly full registers nothing, so no upload there has anything to wait for. */
+    private Duration grace(Call call) {
+        boolean full = api.meters().find("althing.disk.low").gauges().stream().anyMatch(low -> low.value() > 0);
+        return call.query("now", Boolean::parseBoolean).orElse(false) || full ? Duration.ZERO : ArtifactSweep.GRACE;
     }
 
     private static Future<Answer> slowly(Call call, Callable<? extends Record> work) {

@@ -55,6 +55,16 @@ class StorageTest extends ArtifactSetUp {
     }
 
     @Test
+    void an_admin_frees_the_room_of_a_deleted_file_at_once() throws IOException {
+        region.as(Town.OPERATOR).delete("/api/2.0/mlflow-artifacts/artifacts/notes");
+
+        JsonObject done = region.as(Town.ADMIN).post(PRUNE + "?now=true", "{}").json();
+
+        assertThat(done.getLong("freedBytes")).isEqualTo(1000 + 40 + BYTES.length);
+        assertThat(region.artifacts().held()).containsOnly(Sha256.of(bytes(2000)), Sha256.of(bytes(3000)));
+    }
+
+    @Test
     void another_rule_can_be_tried() {
         assertThat(givenUp("?keepVersions=2")).containsExactly("v1");
         assertThat(givenUp("?keepDays=1")).isEmpty();

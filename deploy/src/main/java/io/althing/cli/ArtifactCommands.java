@@ -93,6 +93,7 @@ final class ArtifactCommands {
     @Command(description = "Delete now what each region's retention lets go, as the nodes do every hour.")
     int prune(@Mixin ClusterOptions cluster,
             @Option(names = "--dry-run", description = "only show what would be deleted") boolean dryRun,
+            @Option(names = "--now", description = "also uploads of the last day that nothing names, as on a nearly full disk; a registration under way fails") boolean now,
             @Option(names = "--keep-versions", paramLabel = "N", description = "with --dry-run: try this spec.retention.versions for all models") Optional<Integer> versions,
             @Option(names = "--keep-days", paramLabel = "DAYS", description = "with --dry-run: try this spec.retention.duration for all models") Optional<Integer> days) {
         String tried = Stream.of(versions.map(count -> "keepVersions=" + count), days.map(count -> "keepDays=" + count))
@@ -103,8 +104,8 @@ final class ArtifactCommands {
         }
         return StorageReports.ask(cluster, dryRun ? cluster.reader() : cluster.client("admin"),
                 dryRun
-                        ? ApiRequest.get("/v1/storage/prune?" + tried)
-                        : ApiRequest.post("/v1/storage/prune", JsonNodes.object()),
+                        ? ApiRequest.get("/v1/storage/prune?" + tried + (now ? "&now=true" : ""))
+                        : ApiRequest.post("/v1/storage/prune" + (now ? "?now=true" : ""), JsonNodes.object()),
                 (json, out) -> StorageReports.pruned(json, out, dryRun));
     }
 

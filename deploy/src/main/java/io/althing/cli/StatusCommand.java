@@ -86,6 +86,8 @@ final class StatusCommand implements Callable<Integer> {
             figure(metrics, "althing_clock_ahead_seconds")
                     .ifPresent(seconds -> node.put("clockAheadMillis", Math.round(1000 * seconds)));
             figure(metrics, "althing_replicas_differ").ifPresent(flag -> node.put("differs", flag > 0));
+            figure(metrics, "althing_disk_low").ifPresent(flag -> node.put("diskLow", flag > 0));
+            figure(metrics, "althing_disk_free_bytes").ifPresent(bytes -> node.put("diskFreeBytes", bytes.longValue()));
         }
         return node;
     }
@@ -139,6 +141,11 @@ final class StatusCommand implements Callable<Integer> {
                 cluster.out().println("The data of " + Views.text(node.path("status"), "node")
                         + " differs from another node's, so regions may answer differently and nothing is promoted."
                         + " See AlthingReplicasDiffer in docs/MONITORING.md.");
+            }
+            if (node.path("diskLow").asBoolean()) {
+                cluster.out().println("The disk of " + Views.text(node.path("status"), "node") + " is nearly full ("
+                        + (node.path("diskFreeBytes").asLong() >> 20) + " MiB free), so it takes only rollbacks and"
+                        + " deletions. Make room, as with `althing artifact prune`.");
             }
             long ahead = node.path("clockAheadMillis").asLong();
             if (ahead != 0) {

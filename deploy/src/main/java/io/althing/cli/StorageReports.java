@@ -74,7 +74,8 @@ final class StorageReports {
                     Views.text(region, "region") + (dryRun ? " would free " : " freed ") + size(region, "freedBytes")
                             + (region.path("laterBytes").asLong() == 0
                                     ? ""
-                                    : "; " + size(region, "laterBytes") + " more can go a day after their upload"));
+                                    : "; " + size(region, "laterBytes")
+                                            + " more can go a day after their upload, or with --now"));
         }
     }
 

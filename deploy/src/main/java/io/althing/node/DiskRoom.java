@@ -1,5 +1,7 @@
 package io.althing.node;
 
+import java.nio.file.Path;
+
 /**
  * How full a disk is.
  *
@@ -9,6 +11,11 @@ package io.althing.node;
 record DiskRoom(long usable, long total) {
     private static final long ONE_IN = 20;
     private static final long FLOOR = 512L << 20;
+
+    /** Not by {@code Files.getFileStore}, which fails in a chroot whose root is no mount point. Zeros if the directory is missing. */
+    static DiskRoom of(Path directory) {
+        return new DiskRoom(directory.toFile().getUsableSpace(), directory.toFile().getTotalSpace());
+    }
 
     /** Whether less than 5 % or 512 MiB are free: a leader whose disk fills up would take the cluster's writes down with it. */
     boolean low() {

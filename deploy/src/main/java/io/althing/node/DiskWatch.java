@@ -1,12 +1,15 @@
 package io.althing.node;
 
+import io.althing.raft.FatalError;
 import io.althing.raft.Status;
 import io.althing.registry.NodeId;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -14,18 +17,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks every second how full the data directory's disk is. Below 5 % or 512 MiB free a node that leads hands leadership to the next
- * voter, and again if it comes back while the disk is that full, but at most once in ten seconds. Keeps a reserve while there is room, and
+ * Looks every second how full the data directory's disk is. Below 5 % or 512 MiB free a node that leads hands leadership to a
+ * voter that has room, if there is one; it looks for one every ten seconds. Keeps a reserve while there is room, and
  * gives it up when the rest would not hold it a second time.
  */
 final class DiskWatch {
     private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
     private static final int REST_ROUNDS = 10;
+    /** What has filled this disk may be filling the others, and their figures are a second old. */
+    private static final int FIRST_REST = 4;
 
     private final Disk disk;
     private final DiskReserve reserve;
     private final Supplier<Status> status;
     private final Function<NodeId, CompletableFuture<Void>> transfer;
+    private final Supplier<CompletableFuture<Set<NodeId>>> withRoom;
     private volatile Optional<DiskRoom> last = Optional.empty();
     private int handed;
     private int rest;
@@ -40,10 +46,12 @@ final class DiskWatch {
      *
      * @param reserve on the same disk
      * @param status how this node stands
+     * @param withRoom asks which other nodes have room
      * @param transfer hands leadership over
      */
     DiskWatch(Disk disk, DiskReserve reserve, Supplier<Status> status,
-            Function<NodeId, CompletableFuture<Void>> transfer) {
+            Supplier<CompletableFuture<Set<NodeId>>> withRoom, Function<NodeId, CompletableFuture<Void>> transfer) {
+        this.withRoom = withRoom;
         this.disk = disk;
         this.reserve = reserve;
         this.status = status;
@@ -81,11 +89,12 @@ final class DiskWatch {
         last = Optional.of(room);
         if (room.low() != before) {
             if (room.low()) {
+                rest = FIRST_REST;
                 LOG.warn(
-                        "the disk is nearly full ({}): until 5 % and 512 MiB are free this node does not lead and takes only what makes things safer; make room",
+                        "the disk is nearly full ({}): until 5 % and 512 MiB are free this node takes only what makes things safer, and leads only if no other has room; make room, as with `althing artifact prune`",
                         room);
             } else {
-                LOG.info("the disk has room again ({}): this node may lead", room);
+                LOG.info("the disk has room again ({})", room);
             }
         }
         rest = Math.max(0, rest - 1);
@@ -109,16 +118,35 @@ final class DiskWatch {
                 + "): it takes only what makes things safer or smaller; make room until 5 % and 512 MiB are free, or ask another node");
     }
 
+    /** JRaft does not say why a write failed, and its usual remedy would throw sound data away. */
+    static FatalError blame(FatalError fatal, Path data, DiskRoom room) {
+        boolean written = switch (fatal.kind()) {
+            case LOG, SNAPSHOT, STATE_MACHINE, OTHER -> true;
+            case DIVERGED, OLD_COPY, BUILD_TOO_OLD, DISK_FULL -> false;
+        };
+        return written && room.total() > 0 && room.usable() < DiskReserve.BYTES
+                ? new FatalError(FatalError.Kind.DISK_FULL,
+                        "the disk of " + data + " is full (" + room + "): " + fatal.detail())
+                : fatal;
+    }
+
     private void handOver(Status now) {
         List<NodeId> others = now.members().stream().filter(Status.MemberStatus::voter).map(m -> m.member().node())
                 .filter(n -> !n.equals(now.self())).toList();
         if (now.role() != Status.Role.LEADER || others.isEmpty()) {
             return;
         }
-        NodeId next = others.get(handed++ % others.size());
+        int turn = handed++;
         rest = REST_ROUNDS;
-        LOG.warn("leadership is handed to {} because the disk is nearly full", next);
-        var unused = transfer.apply(next).exceptionally(failure -> {
+        var _ = withRoom.get().thenCompose(roomy -> {
+            List<NodeId> able = others.stream().filter(roomy::contains).toList();
+            if (able.isEmpty()) {
+                return CompletableFuture.completedFuture(null);
+            }
+            NodeId next = able.get(turn % able.size());
+            LOG.warn("leadership is handed to {} because the disk is nearly full", next);
+            return transfer.apply(next);
+        }).exceptionally(failure -> {
             LOG.warn("leadership could not be handed over: {}; the next voter is asked in 10 s", failure.getMessage());
             return null;
         });

@@ -180,7 +180,7 @@ public final class NodeMain implements AutoCloseable {
         var apis = new MemberApis(config, genesis);
         Peers peers = configured.at(() -> apis.of(raft.status().members()));
         var checks = closeStack.push(new Checks());
-        DiskWatch disk = diskWatch(config, reserve, raft).start(checks);
+        DiskWatch disk = diskWatch(config, reserve, raft, closeStack.push(new PeerDisks(peers))).start(checks);
         HeapWatch.start(checks);
         var replica = new RaftReplica(raft);
         var check = closeStack.push(new ReplicaCheck(raft, replica, peers));
@@ -317,9 +317,8 @@ public final class NodeMain implements AutoCloseable {
                                 + " or set api.plaintext to true if a proxy of your own speaks TLS before it")));
     }
 
-    /** Not by {@code Files.getFileStore}, which fails in a chroot whose root is no mount point. */
     private static DiskRoom room(Path data) throws IOException {
-        var room = new DiskRoom(data.toFile().getUsableSpace(), data.toFile().getTotalSpace());
+        var room = DiskRoom.of(data);
         if (!Files.isDirectory(data)) {
             throw new NoSuchFileException(data.toString());
         }
@@ -335,8 +334,8 @@ public final class NodeMain implements AutoCloseable {
         }
     }
 
-    private static DiskWatch diskWatch(NodeConfig config, DiskReserve reserve, JraftStore store) {
-        return new DiskWatch(() -> room(config.data()), reserve, store.raft()::status,
+    private static DiskWatch diskWatch(NodeConfig config, DiskReserve reserve, JraftStore store, PeerDisks others) {
+        return new DiskWatch(() -> room(config.data()), reserve, store.raft()::status, others::withRoom,
                 store.raft()::transferLeadership);
     }
 
@@ -362,7 +361,9 @@ public final class NodeMain implements AutoCloseable {
                     + " take transport.security out of the configuration and give it a certificate", config.node(),
                     config.raft().listen());
         }
-        return ServerProcess.run("node " + config.node(), onFatal -> start(config, seams, onFatal),
+        return ServerProcess.run("node " + config.node(),
+                onFatal -> start(config, seams,
+                        fatal -> onFatal.accept(DiskWatch.blame(fatal, config.data(), DiskRoom.of(config.data())))),
                 NodeMain::exitFor);
     }
 

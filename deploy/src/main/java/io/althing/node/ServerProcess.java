@@ -105,9 +105,14 @@ final class ServerProcess {
                 LOG.error("{} stopped itself after a fault in its storage or state: {}", what, fatal.detail());
                 exit.reason = ProcessExit.FENCED;
             }
+            case DISK_FULL -> {
+                LOG.error("{} stopped itself because {}. Its data is sound: make room, and start it again", what,
+                        fatal.detail());
+                exit.reason = ProcessExit.FENCED;
+            }
             case LOG, SNAPSHOT, OTHER -> {
                 LOG.error(
-                        "{} stopped itself after a fault: {} ({}). Restart it; if it stops again, remove it and "
+                        "{} stopped itself after a fault: {} ({}). Check the disk, and restart it; if it stops again, remove it and "
                                 + "add an empty node under a new name (`althing cluster replace` does both)",
                         what, fatal.detail(), fatal.kind());
                 exit.reason = ProcessExit.FENCED;

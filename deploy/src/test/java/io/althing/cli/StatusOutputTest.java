@@ -2,10 +2,19 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StatusOutputTest extends AlthingSetUp {
+    @Test
+    void a_full_disk_is_named_with_the_command_that_makes_room() {
+        us.answer("GET /v1/cluster?consistency=local", 200, "{\"node\":\"us-1\",\"leader\":\"us-1\"}");
+        us.answer("GET /metrics", 200, "althing_disk_free_bytes 1.2582912E7\nalthing_disk_low 1.0\n");
+        run("status");
+        assertThat(out.toString()).contains("The disk of us-1 is nearly full (12 MiB free)", "althing artifact prune");
+    }
+
     @ParameterizedTest
     @CsvSource({"1.0, 0.0, The data of us-1 differs, clock", "0.0, -2.5, The clock of us-1 is 2500 ms behind, differs"})
     void a_nodes_figures_name_what_is_wrong_with_it(String differ, String ahead, String said, String unsaid) {

@@ -2,13 +2,14 @@ package io.althing.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.raft.FatalError;
 import io.althing.raft.Status;
 import io.althing.raft.formation.HostPort;
 import io.althing.raft.formation.Member;
 import io.althing.registry.NodeId;
 import io.althing.registry.Region;
-import java.io.ByteArrayOutputStream;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DiskWatchTest {
     private final List<String> handedTo = new ArrayList<>();
     private DiskRoom room = gib(50);
+    private Set<NodeId> withRoom = Set.of(new NodeId("b"), new NodeId("c"), new NodeId("learner"));
     private Status.Role role = Status.Role.LEADER;
 
     private Path reserveFile = Path.of("");
@@ -37,10 +40,11 @@ class DiskWatchTest {
     }
 
     private DiskWatch watch() {
-        return new DiskWatch(() -> room, new DiskReserve(reserveFile), this::status, node -> {
-            handedTo.add(node.value());
-            return CompletableFuture.completedFuture(null);
-        });
+        return new DiskWatch(() -> room, new DiskReserve(reserveFile), this::status,
+                () -> CompletableFuture.completedFuture(withRoom), node -> {
+                    handedTo.add(node.value());
+                    return CompletableFuture.completedFuture(null);
+                });
     }
 
     private static DiskRoom gib(long free) {
@@ -86,6 +90,8 @@ class DiskWatchTest {
     @Test
     void a_leader_whose_disk_has_less_than_a_twentieth_free_hands_over_to_a_voter() throws IOException {
         room = gib(4);
+        checks(3);
+        assertThat(handedTo).as("the others may be filling, too").isEmpty();
         checks(1);
         assertThat(handedTo).containsExactly("b");
     }
@@ -93,10 +99,31 @@ class DiskWatchTest {
     @Test
     void it_asks_the_next_voter_if_it_still_leads_ten_checks_later() throws IOException {
         room = gib(4);
-        checks(10);
+        checks(13);
         assertThat(handedTo).containsExactly("b");
         checks(1);
         assertThat(handedTo).containsExactly("b", "c");
+    }
+
+    @Test
+    void nodes_whose_disks_fill_together_keep_their_leader_until_a_voter_has_room() throws IOException {
+        room = gib(0);
+        withRoom = Set.of(new NodeId("learner"));
+        checks(30);
+        assertThat(handedTo).isEmpty();
+
+        withRoom = Set.of(new NodeId("c"));
+        checks(10);
+        assertThat(handedTo).containsExactly("c");
+    }
+
+    @Test
+    void a_failed_write_to_a_full_disk_is_blamed_on_the_disk() {
+        var failed = new FatalError(FatalError.Kind.LOG, "Fail to append log entries");
+
+        assertThat(DiskWatch.blame(failed, Path.of("data"), gib(0))).isEqualTo(new FatalError(FatalError.Kind.DISK_FULL,
+                "the disk of data is full (0 of 102400 MiB free): Fail to append log entries"));
+        assertThat(DiskWatch.blame(failed, Path.of("data"), gib(1))).isEqualTo(failed);
     }
 
     @Test
@@ -110,7 +137,7 @@ class DiskWatchTest {
     @Test
     void less_than_512_mib_is_little_however_small_the_disk() throws IOException {
         room = new DiskRoom(511L << 20, 1L << 30);
-        checks(1);
+        checks(4);
         assertThat(handedTo).containsExactly("b");
         assertThat(watch.full()).hasValueSatisfying(text -> assertThat(text).contains("511 of 1024 MiB free"));
         room = new DiskRoom(512L << 20, 1L << 30);

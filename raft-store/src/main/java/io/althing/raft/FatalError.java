@@ -20,6 +20,8 @@ public record FatalError(Kind kind, String detail) {
         OLD_COPY,
         /** The log or a snapshot holds what only a newer build knows. A restart of this build does not help; the newer one goes on. */
         BUILD_TOO_OLD,
+        /** The disk is full. A restart helps once there is room. */
+        DISK_FULL,
         /** Anything else Raft calls an error. */
         OTHER
     }

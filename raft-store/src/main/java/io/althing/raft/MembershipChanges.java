@@ -12,6 +12,7 @@ import io.althing.raft.formation.Member;
 import io.althing.raft.proto.IdentityResponse;
 import io.althing.registry.NodeId;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,8 @@ import java.util.stream.Stream;
 
 /** Changes of membership: only on the leader, one at a time, one voter per change, and never down to a single voter or to a group without a quorum. */
 final class MembershipChanges {
+    /** A snapshot links the state's files, and writes only what is in memory. */
+    private static final long ROOM_FOR_SNAPSHOT = 64L << 20;
     private static final Duration IDENTITY_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration NUDGE = Duration.ofMillis(250);
 
@@ -122,7 +125,7 @@ final class MembershipChanges {
     private CompletableFuture<Void> nudged(CompletableFuture<Void> change) {
         CompletableFuture.delayedExecutor(NUDGE.toMillis(), TimeUnit.MILLISECONDS).execute(() -> {
             if (!change.isDone() && node.isLeader()) {
-                var unused = nudged(change);
+                var _ = nudged(change);
                 barrier.run();
             }
         });
@@ -187,7 +190,10 @@ final class MembershipChanges {
     }
 
     CompletableFuture<Void> snapshot() {
-        return run(node::snapshot);
+        long usable = Path.of(node.getOptions().getSnapshotUri()).toFile().getUsableSpace();
+        return usable < ROOM_FOR_SNAPSHOT
+                ? refuse("the disk has only " + (usable >> 20) + " MiB free, and a snapshot that fails stops the node")
+                : run(node::snapshot);
     }
 
     private Optional<PeerId> find(NodeId id) {

@@ -12,6 +12,7 @@ import io.althing.raft.proto.IdentityResponse;
 import io.althing.raft.proto.Progress;
 import io.althing.raft.proto.Run;
 import io.althing.registry.NodeId;
+import io.althing.web.Rarely;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class OldCopyCheck {
     private final IdentityService identities;
     private final StorageFactory storage;
     private final ProgressBook book;
+    private final Rarely warnings = new Rarely(System::nanoTime);
     private final Consumer<FatalError> fence;
     private final Set<Member> heard = ConcurrentHashMap.newKeySet();
     private final Set<Member> asking = ConcurrentHashMap.newKeySet();
@@ -64,7 +66,7 @@ final class OldCopyCheck {
         links = Optional.of(through);
         tell(node).completeOnTimeout(null, EVERY.toMillis(), TimeUnit.MILLISECONDS).join();
         requireNoRefusal();
-        var unused = refusal.thenAccept(why -> fence.accept(new FatalError(FatalError.Kind.OLD_COPY, why)));
+        var _ = refusal.thenAccept(why -> fence.accept(new FatalError(FatalError.Kind.OLD_COPY, why)));
     }
 
     private void requireNoRefusal() throws StartRefused {
@@ -150,7 +152,9 @@ final class OldCopyCheck {
         try {
             book.store();
         } catch (IOException e) {
-            LOG.warn("cannot write down how far the other nodes have come ({}); check the disk", e.toString());
+            if (warnings.says("unwritten")) {
+                LOG.warn("cannot write down how far the other nodes have come ({}); check the disk", e.toString());
+            }
         }
     }
 }

@@ -8,39 +8,63 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
-import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
 import com.alipay.sofa.jraft.storage.SnapshotStorage;
-import com.alipay.sofa.jraft.storage.impl.LocalRaftMetaStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import com.alipay.sofa.jraft.util.Requires;
+import io.althing.rocks.FreshLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** JRaft's storages, and a window on the log's last configuration, which JRaft itself does not show while two are joint. */
 final class StorageFactory extends DefaultJRaftServiceFactory {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageFactory.class);
+    private static final VarHandle DATABASE = hidden("db", RocksDB.class);
+    private static final VarHandle ENTRIES = hidden("defaultHandle", ColumnFamilyHandle.class);
+    private static final VarHandle MEMBERS = hidden("confHandle", ColumnFamilyHandle.class);
+
     private final Configuration seeds;
     private volatile ConfigurationManager configurations = new ConfigurationManager();
     private volatile LogId lastWritten = new LogId();
-    private volatile long termFound;
-    private volatile long termOnDisk;
+    private volatile Optional<VoteStorage> votes = Optional.empty();
 
     /** @param seeds the members before the log has any */
     StorageFactory(Configuration seeds) {
         this.seeds = seeds;
     }
 
+    /** JRaft has no call that flushes its log. */
+    private static VarHandle hidden(String field, Class<?> type) {
+        try {
+            return MethodHandles.privateLookupIn(RocksDBLogStorage.class, MethodHandles.lookup())
+                    .findVarHandle(RocksDBLogStorage.class, field, type);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this release of JRaft keeps its log otherwise", e);
+        }
+    }
+
     private final class WatchedLogStorage extends RocksDBLogStorage {
+        private final FreshLog fresh;
+
         WatchedLogStorage(String path, RaftOptions raftOptions) {
             super(path, raftOptions);
+            this.fresh = new FreshLog(Path.of(path));
         }
 
         @Override
@@ -51,51 +75,46 @@ final class StorageFactory extends DefaultJRaftServiceFactory {
 
         @Override
         public int appendEntries(List<LogEntry> entries) {
+            renewLog();
             int written = super.appendEntries(entries);
             if (written > 0) {
                 lastWritten = entries.get(written - 1).getId().copy();
             }
             return written;
         }
-    }
-
-    private final class WatchedVotes extends LocalRaftMetaStorage {
-        WatchedVotes(String path, RaftOptions raftOptions) {
-            super(path, raftOptions);
-        }
 
         @Override
-        public boolean init(RaftMetaStorageOptions opts) {
-            boolean read = noted(super.init(opts));
-            termFound = termOnDisk;
-            return read;
+        public synchronized void shutdown() {
+            super.shutdown();
         }
 
-        @Override
-        public boolean setTermAndVotedFor(long term, PeerId candidate) {
-            return noted(super.setTermAndVotedFor(term, candidate));
-        }
-
-        private boolean noted(boolean onDisk) {
-            if (onDisk) {
-                termOnDisk = getTerm();
+        /** Never beside {@link #shutdown}, which frees the database; JRaft resets it on the thread that appends. */
+        private synchronized void renewLog() {
+            try {
+                if (DATABASE.get(this) instanceof RocksDB db) {
+                    fresh.renewIfDue(db,
+                            List.of((ColumnFamilyHandle) ENTRIES.get(this), (ColumnFamilyHandle) MEMBERS.get(this)));
+                }
+            } catch (RocksDBException e) {
+                LOG.warn("the Raft log could not allocate room ahead; check the disk", e);
             }
-            return onDisk;
         }
     }
 
     @Override
     public RaftMetaStorage createRaftMetaStorage(String uri, RaftOptions raftOptions) {
-        return new WatchedVotes(uri, raftOptions);
+        var storage = new VoteStorage(Path.of(uri));
+        votes = Optional.of(storage);
+        return storage;
     }
 
     /** The term that was on disk at the start. */
     long termFound() {
-        return termFound;
+        return votes.map(VoteStorage::termFound).orElse(0L);
     }
 
     long termOnDisk() {
-        return termOnDisk;
+        return votes.map(VoteStorage::getTerm).orElse(0L);
     }
 
     /**
@@ -104,7 +123,7 @@ final class StorageFactory extends DefaultJRaftServiceFactory {
      */
     long onDisk(long committed) {
         LogId last = lastWritten;
-        return last.getTerm() == termOnDisk ? Math.min(committed, last.getIndex()) : 0;
+        return last.getTerm() == termOnDisk() ? Math.min(committed, last.getIndex()) : 0;
     }
 
     /** JRaft links files that an older snapshot has in common with one that it fetches, but makes no directory for the links. */

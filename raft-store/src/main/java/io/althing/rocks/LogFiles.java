@@ -33,11 +33,16 @@ final class LogFiles {
     static void check(Path dir) throws IOException {
         LogScan.of(manifest(dir)).requireSound();
         long expected = LogScan.UNKNOWN;
-        for (Path wal : matching(dir, WAL)) {
+        for (Path wal : writeAheadLogs(dir)) {
             LogScan scan = LogScan.of(wal);
             scan.requireSound();
             expected = scan.requireContinues(expected);
         }
+    }
+
+    /** The oldest first. */
+    static List<Path> writeAheadLogs(Path dir) throws IOException {
+        return Files.isDirectory(dir) ? matching(dir, WAL) : List.of();
     }
 
     private static Path manifest(Path dir) throws IOException {

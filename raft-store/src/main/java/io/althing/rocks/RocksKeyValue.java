@@ -29,6 +29,7 @@ public final class RocksKeyValue implements KeyValue {
     private final RocksDB db;
     private final WriteOptions unsynced = new WriteOptions();
     private final RocksReads reads;
+    private final FreshLog fresh;
     /** Native memory must not be touched after close: every use holds the read lock, close the write lock. */
     private final ReadWriteLock inUse = new ReentrantReadWriteLock();
     private final Set<PointInTime> snapshots = ConcurrentHashMap.newKeySet();
@@ -43,6 +44,7 @@ public final class RocksKeyValue implements KeyValue {
         this.settings = settings;
         this.db = db;
         this.reads = new RocksReads(db);
+        this.fresh = new FreshLog(dir);
     }
 
     /** As {@link #open(Path, Consumer)}, telling nobody else of faults. */
@@ -52,7 +54,7 @@ public final class RocksKeyValue implements KeyValue {
 
     /**
      * Opens the store in {@code dir}, creating it if the directory is absent or empty. Verifies the checksum of every file before it
-     * returns; a store that refuses to open is left as it is.
+     * returns; a store that refuses to open is left as it is. After a loss of power it holds the writes up to some point since the last sync.
      *
      * @param onFault told of every later fault before it is thrown, on the thread that met it: the place to raise the fence
      * @throws KeyValueFault.StateDamaged if a byte of the state is not what was written
@@ -64,6 +66,7 @@ public final class RocksKeyValue implements KeyValue {
             if (unborn) {
                 Files.createDirectories(dir);
             } else {
+                PowerLoss.dropUnsyncedWrites(dir);
                 LogFiles.check(dir);
             }
             try {
@@ -133,6 +136,7 @@ public final class RocksKeyValue implements KeyValue {
             if (!closed) {
                 try {
                     db.syncWal();
+                    fresh.renewIfDue(db, List.of(db.getDefaultColumnFamily()));
                 } catch (RocksDBException e) {
                     throw fault(RocksFaults.of(dir, e));
                 }

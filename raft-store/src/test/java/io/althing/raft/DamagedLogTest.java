@@ -78,6 +78,31 @@ class DamagedLogTest {
     }
 
     @Test
+    void a_last_record_whose_sectors_a_loss_of_power_left_empty_is_no_damage() throws Exception {
+        Path file = newest(".log");
+        byte[] bytes = Files.readAllBytes(file);
+        int block = 32_768;
+        byte[] torn = Arrays.copyOf(bytes, bytes.length + 2_007);
+        assertThat(torn.length).isLessThan(block);
+        ByteBuffer.wrap(torn).order(ByteOrder.LITTLE_ENDIAN).position(bytes.length).putInt(1).putShort((short) 2_000)
+                .put((byte) 1);
+        Files.write(file, torn);
+
+        cluster.startAll();
+        write("after");
+    }
+
+    @Test
+    void an_empty_sector_before_acknowledged_entries_is_damage() throws IOException {
+        Path file = newest(".log");
+        byte[] bytes = Files.readAllBytes(file);
+        Arrays.fill(bytes, 512, 1_024, (byte) 0);
+        Files.write(file, bytes);
+
+        refuses(file);
+    }
+
+    @Test
     void a_table_that_was_never_finished_is_no_damage() throws Exception {
         cluster.startAll();
         cluster.stop(Town.AP);

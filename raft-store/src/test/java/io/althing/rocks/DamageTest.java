@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,15 +99,57 @@ class DamageTest {
     }
 
     @Test
-    void a_gap_between_two_write_ahead_logs_is_refused() throws IOException {
+    void after_a_loss_of_power_it_holds_what_came_before_the_gap_between_two_logs() throws IOException {
         Path whole = twoLogs("whole", 0);
         Path gap = twoLogs("gap", 3);
 
         try (KeyValue store = RocksKeyValue.open(whole)) {
             assertThat(store.get(number(-1))).hasValue(number(BATCHES));
         }
-        assertThatThrownBy(() -> RocksKeyValue.open(gap)).isInstanceOf(StateDamaged.class)
-                .hasMessageContaining("has to follow").hasMessageContaining(".log");
+        assertThatThrownBy(() -> ClosedFiles.check(gap)).as("where every write is synced")
+                .isInstanceOf(StateDamaged.class).hasMessageContaining("has to follow");
+        try (KeyValue store = RocksKeyValue.open(gap)) {
+            assertThat(store.get(number(-1))).hasValue(number(BATCHES - 2));
+        }
+    }
+
+    @Test
+    void a_log_that_never_reached_the_disk_takes_the_next_with_it() throws IOException {
+        try (KeyValue store = RocksKeyValue.open(twoLogs("empty", (int) Files.size(file(".log"))))) {
+            assertThat(store.get(number(-1))).hasValue(number(BATCHES / 2 - 1));
+        }
+    }
+
+    @Test
+    void whichever_sectors_the_power_takes_it_holds_all_writes_up_to_some_point() throws IOException {
+        var random = new Random(1);
+        Path live = temp.resolve("large");
+        Path written = temp.resolve("written");
+        try (RocksKeyValue store = RocksKeyValue.open(live)) {
+            for (int i = 0; i < BATCHES; i++) {
+                byte[] value = new byte[random.nextInt(8_000)];
+                random.nextBytes(value);
+                store.write(new WriteSet().put(number(i), value));
+            }
+            copy(live, written);
+        }
+        byte[] whole = Files.readAllBytes(last(written, ".log"));
+        for (int round = 0; round < 30; round++) {
+            int size = List.of(512, 4_096, 32_768).get(round % 3);
+            int from = random.nextInt(whole.length / size) * size;
+            Path torn = temp.resolve("torn-" + round);
+            copy(written, torn);
+            byte[] bytes = whole.clone();
+            Arrays.fill(bytes, from, from + size, (byte) 0);
+            Files.write(last(torn, ".log"), bytes);
+
+            try (KeyValue store = RocksKeyValue.open(torn)) {
+                List<Integer> keys = store.range(OPEN, OPEN, 999).stream()
+                        .map(entry -> ByteBuffer.wrap(entry.key()).getInt()).toList();
+                assertThat(keys).as("%d zeros at %d", size, from).hasSizeBetween(from / 8_100 - 1, BATCHES - 1)
+                        .isEqualTo(IntStream.range(0, keys.size()).boxed().toList());
+            }
+        }
     }
 
     @Test

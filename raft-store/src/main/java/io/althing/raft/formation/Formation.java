@@ -4,6 +4,7 @@ import io.althing.raft.proto.IdentityRequest;
 import io.althing.raft.proto.IdentityResponse;
 import io.althing.registry.NodeId;
 import io.althing.rocks.ClosedFiles;
+import io.althing.rocks.PowerLoss;
 import io.althing.store.KeyValueFault;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,6 +115,7 @@ public final class Formation {
 
     private void requireSoundLog(Path log) throws IOException, StartRefused {
         try {
+            PowerLoss.dropUnfinishedWrite(log);
             ClosedFiles.check(log);
         } catch (KeyValueFault.StateDamaged damage) {
             throw new StartRefused(StartRefused.Kind.DAMAGED,
