@@ -4,6 +4,7 @@ from ._client import Client
 from ._errors import (
     AlreadyExists,
     AlthingError,
+    Incomplete,
     InvalidInput,
     NotFound,
     NotNow,
@@ -13,6 +14,8 @@ from ._errors import (
     RolloutFailed,
     TimedOut,
     Unavailable,
+    Unconfirmed,
+    VersionKept,
 )
 from ._records import RegionPart, Rollback, Rollout, Version
 
@@ -20,6 +23,7 @@ __all__ = [
     "AlreadyExists",
     "AlthingError",
     "Client",
+    "Incomplete",
     "InvalidInput",
     "NotFound",
     "NotNow",
@@ -32,5 +36,7 @@ __all__ = [
     "RolloutFailed",
     "TimedOut",
     "Unavailable",
+    "Unconfirmed",
     "Version",
+    "VersionKept",
 ]

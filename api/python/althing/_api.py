@@ -65,10 +65,12 @@ class Api:
                 raise
             raise _unknown(str(key), "\n" + (str(error).partition("\n")[2] or str(error))) from None
 
-    def post(self, path: str, body: Json, key: Key | None) -> Json:
+    def post(self, path: str, body: Json, key: Key | None, revision: int | None = None) -> Json:
         chosen = key is not None
         key = _checked(uuid.uuid4() if key is None else key)
         headers = {"Content-Type": "application/json", "Idempotency-Key": key}
+        if revision is not None:
+            headers["If-Match"] = f'"{revision}"'
         data = _values.without_nan(body)
         try:
             return self._in_turn(lambda api, _: self._ask("POST", api + path, headers, data, _DEADLINE_SECONDS), key)

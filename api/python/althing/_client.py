@@ -12,10 +12,22 @@ from enum import Enum
 from typing import Any
 from urllib.parse import quote
 
-from . import _examples, _files, _labels, _values, _watch
+from . import _examples, _files, _labels, _values, _watch, _withdrawal
 from ._api import LARGE_BYTES, Api, Key
 from ._cluster import Cluster
-from ._errors import AlreadyExists, AlthingError, InvalidInput, NotFound, Refused, RolloutFailed, TimedOut, Unavailable, explained
+from ._errors import (
+    AlreadyExists,
+    AlthingError,
+    InvalidInput,
+    NotFound,
+    Refused,
+    RolloutFailed,
+    TimedOut,
+    Unavailable,
+    Unconfirmed,
+    VersionKept,
+    explained,
+)
 from ._records import Json, Rollback, Rollout, Version, printable, rollout_of, version_of
 
 _POLL_SECONDS = 0.5
@@ -192,22 +204,34 @@ class Client:
         return _files.same_files(version, now) if isinstance(version, Version) else now
 
     def start_rollout(
-        self, model: str, version: Version | str, *, regions: Iterable[str] | None = None, reason: str = "", key: Key | None = None
+        self,
+        model: str,
+        version: Version | str,
+        *,
+        regions: Iterable[str] | None = None,
+        reason: str = "",
+        urgent: bool = False,
+        despite_quarantine: bool = False,
+        key: Key | None = None,
     ) -> Rollout:
-        """Requests a rollout, by default to every region that takes part. Any `reason` overrides a version's quarantine."""
+        """Requests a rollout, by default to every region that takes part.
+
+        Once it is approved, an `urgent` one gives all users the version at once. That and `despite_quarantine` need a `reason`.
+        """
         body = _given(model=_name(model), version=_version(model, version), regions=_regions(regions), reason=reason)
+        body |= _chosen(urgent=urgent, despiteQuarantine=despite_quarantine)
         if isinstance(version, Version):
             # under a key, only the request tells whether a missing version is a refusal or a repeat
             with self._api.before_change(key), contextlib.nullcontext() if key is None else contextlib.suppress(NotFound):
                 self.version(model, version)
         started = self._api.post("/v1/rollouts", body, key)
-        for words in self._doubts(started, overrides=bool(reason), everywhere=regions is None):
+        for words in self._doubts(started, everywhere=regions is None):
             _warn_of_change(words, stacklevel=2)
         return rollout_of(started)
 
-    def _doubts(self, started: Json, *, overrides: bool, everywhere: bool) -> Iterator[str]:
+    def _doubts(self, started: Json, *, everywhere: bool) -> Iterator[str]:
         """The rollout is requested, so these reads must not keep its id from the caller."""
-        model, version, unread = started["model"], started["version"], []
+        unread = []
 
         def read(path: str, what: str) -> Json:
             try:
@@ -216,9 +240,6 @@ class Client:
                 unread.append(what)
                 return {}
 
-        if overrides and started["state"] in ("awaiting-approval", "running"):
-            if why := read(f"/v1/models/{_segment(model)}/versions/{_segment(version)}", "overrides a quarantine").get("quarantine"):
-                yield f"{model} {version} is quarantined ({why!r}), and your reason overrides that"
         if everywhere:
             for each in read("/v1/regions", "leaves a region out").get("items", []):
                 if (each.get("absent") or each.get("paused")) and each["region"] not in started["scope"]:
@@ -233,6 +254,15 @@ class Client:
         """A rollout as it is now, with what each region waits for."""
         name = rollout.id if isinstance(rollout, Rollout) else rollout
         return rollout_of(self._api.get(f"/v1/rollouts/{_segment(name)}"))
+
+    def promote(
+        self, rollout: Rollout | str, *, reason: str = "", full: bool = False, despite_quarantine: bool = False, key: Key | None = None
+    ) -> Rollout:
+        """Passes the pauses that wait for a person. With `full`, all users get the version at once, after the policies' approvals."""
+        with self._api.before_change(key):
+            seen = self.rollout(rollout)
+        body = {"reason": reason, **_chosen(full=full, despiteQuarantine=despite_quarantine)}
+        return rollout_of(self._api.post(f"/v1/rollouts/{seen.id}/promote", body, key, revision=seen.raw["rollout"]["revision"]))
 
     def watch(
         self,
@@ -285,9 +315,13 @@ class Client:
         reason: str | bytes | BaseException,
         to: Version | str | None = None,
         regions: Iterable[str] | None = None,
+        timeout: float = 5,
         key: Key | None = None,
     ) -> Rollback:
-        """Rolls a version back at once, without a vote; by default the newest that users got, in every region."""
+        """Rolls a version back at once, without a vote; by default the newest that users got, in every region.
+
+        Raises `VersionKept` if a region has no other version, and `Unconfirmed` if one has not confirmed after `timeout` seconds.
+        """
         path = f"/v1/models/{_segment(model)}"
         names = {field: _version(model, name) for field, name in _given(version=version, to=to).items()}
         body = {**names, **_given(reason=_values.urgent_reason(reason), regions=_regions(regions))}
@@ -296,19 +330,60 @@ class Client:
             self._api.get(path)
         raw = self._api.post(path + "/rollback", body, key)
         done = Rollback(raw.get("version"), raw["regions"], raw.get("remaining", []), raw)
-        if done.remaining:
-            _warn_of_change(
-                f"{', '.join(done.remaining)} still serve {model} {done.version}, having served no other good version;"
-                f" to serve nothing there: althing model stop {_name(model)} --regions {','.join(done.remaining)} --reason TEXT",
-                stacklevel=2,
-            )
         for other in raw.get("displaced", []):
             _warn_of_change(
                 f"this also ends rollout {other['rollout']} of {other['version']} in {', '.join(other['regions'])};"
                 " if you still want that version there, it needs a new rollout",
                 stacklevel=2,
             )
+        if done.remaining:
+            raise VersionKept(
+                f"the rollback is decided, but {', '.join(done.remaining)} still serve {model} {done.version}, having served no other good"
+                f" version; to serve nothing there: althing model stop {_name(model)} --regions {','.join(done.remaining)} --reason TEXT",
+                done.remaining,
+                done,
+            )
+        self._confirmed(
+            [model, *done.segments],
+            lambda target: target["region"] in done.regions or _withdrawal.leaves(target, done.version),
+            timeout,
+            done,
+        )
         return done
+
+    def abort(self, rollout: Rollout | str, *, reason: str = "", timeout: float = 5, key: Key | None = None) -> Rollout:
+        """Ends a rollout, and takes its version back. Raises like `rollback`, also if one of its regions had the version before."""
+        with self._api.before_change(key):
+            seen = self.rollout(rollout)
+        done = rollout_of(self._api.post(f"/v1/rollouts/{seen.id}/abort", {"reason": reason}, key))
+        begun = [part["region"] for part in seen.raw["parts"] if part["step"] >= 0]
+
+        def concerned(target: Json) -> bool:
+            return target["region"] in begun or _withdrawal.leaves(target, done.version)
+
+        targets, _ = _withdrawal.awaited(self._api, f"/v1/models/{_segment(done.model)}", concerned, 0)
+        if kept := [target["region"] for target in targets if target["region"] in seen.regions and target.get("stable") == done.version]:
+            raise VersionKept(f"the rollout is aborted, but {', '.join(kept)} still serve {done.model} {done.version}: {printable(done.why)}", kept, done)
+        self._confirmed([done.model], concerned, timeout, done)
+        return done
+
+    def stop(self, model: str, *, reason: str, regions: Iterable[str] | None = None, timeout: float = 5, key: Key | None = None) -> None:
+        """Serves no version of the model any more, by default in every region. Raises `Unconfirmed` like `rollback`."""
+        asked = _regions(regions)
+        raw = self._api.post(f"/v1/models/{_segment(model)}/stop", _given(reason=_values.urgent_reason(reason), regions=asked), key)
+        self._confirmed([model, *raw.get("segments", [])], lambda target: asked is None or target["region"] in asked, timeout, None)
+
+    def _confirmed(self, models: list[str], concerned: Callable[[Json], bool], timeout: float, result: Rollback | Rollout | None) -> None:
+        end = time.monotonic() + timeout
+        for model in models:
+            _, late = _withdrawal.awaited(self._api, f"/v1/models/{_segment(model)}", concerned, end - time.monotonic())
+            if late != []:
+                why = "the regions' confirmations could not be read" if late is None else f"{', '.join(late)} did not confirm it in {timeout:g} s"
+                raise Unconfirmed(
+                    f"the change is decided, but {why}, so users may still get the version. To check: althing model show {_name(model)}",
+                    late or [],
+                    result,
+                )
 
     def send_labels(
         self, model: str, labels: Mapping[Any, Any] | Iterable[Any], *, to: str, token: str | None = None
@@ -332,6 +407,13 @@ def _warn_of_change(words: str, stacklevel: int) -> None:
 
 def _given(**fields: Any) -> Json:
     return {name: value for name, value in fields.items() if value is not None}
+
+
+def _chosen(**options: bool) -> Json:
+    """A text such as "false" from a job's settings must not pass for a yes."""
+    if any(not isinstance(value, bool) for value in options.values()):
+        raise InvalidInput("urgent, full and despite_quarantine take True or False")
+    return {name: True for name, value in options.items() if value}
 
 
 def _name(name: str) -> str:

@@ -4,7 +4,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from ._records import Rollout, printable
+from ._records import Rollback, Rollout, printable
 
 
 class AlthingError(Exception):
@@ -70,6 +70,26 @@ class RolloutFailed(AlthingError):
         return type(self), (str(self), self.rollout)
 
 
+class Incomplete(AlthingError):
+    """A rollback, abort or stop is decided, but users in `regions` may still get the version. `result` is what the call would have returned."""
+
+    def __init__(self, message: str, regions: list[str], result: Rollback | Rollout | None) -> None:
+        super().__init__(message)
+        self.regions = regions
+        self.result = result
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (str(self), self.regions, self.result)
+
+
+class VersionKept(Incomplete):
+    """The regions are meant to serve the version on."""
+
+
+class Unconfirmed(Incomplete):
+    """The regions have not confirmed the change. They are none if the confirmations could not be read."""
+
+
 def refusal(problem: Mapping[str, Any]) -> Refused:
     """The error for a problem document, chosen by its type and rule, and never by its words."""
     kinds = {"already-exists": AlreadyExists, "not-found": NotFound, "not-now": NotNow}
@@ -77,6 +97,7 @@ def refusal(problem: Mapping[str, Any]) -> Refused:
     kind = NotPermitted if problem["status"] in (401, 403) else kinds.get(name, Refused)
     remedy = ". Make a new Client with a valid token, as Client(token=...) or in ALTHING_TOKEN" if problem["status"] == 401 else ""
     detail = re.sub(r"add --regions (\S+)$", lambda option: f"add regions={option[1].split(',')}", str(problem["detail"]))
+    detail = detail.replace("give --despite-quarantine", "give despite_quarantine=True")
     return kind("\n".join(map(printable, f"{detail}{remedy}".split("\n"))), problem)
 
 

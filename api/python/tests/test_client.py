@@ -141,6 +141,16 @@ class RollsBackPartly(BaseHTTPRequestHandler):
     do_GET = do_POST
 
 
+class Unconfirming(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        items = [{"region": "us-east", "confirmed": True}, {"region": "eu-west", "confirmed": False}]
+        self.wfile.write(b"HTTP/1.0 200 OK\r\nAlthing-Region: us-east\r\n\r\n")
+        self.wfile.write(json.dumps({"version": "v2", "regions": ["eu-west", "us-east"], "items": items}).encode())
+
+    do_GET = do_POST
+
+
 class Frozen(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
@@ -336,17 +346,26 @@ class ClientTest(unittest.TestCase):
             _examples.as_file({"inputs": [0] * 6000, "outputs": [0] * 6000}, {"inputs": tensors, "outputs": tensors}, None)
 
     def test_a_rollback_advises_a_stop_only_where_the_version_remains(self):
-        with self.assertWarnsRegex(UserWarning, "model stop pay --regions eu-west --reason"):
+        with self.assertRaisesRegex(althing.VersionKept, "model stop pay --regions eu-west --reason") as kept, warnings.catch_warnings(action="ignore"):
             self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
+        self.assertEqual((["eu-west"], ["us-east"]), (kept.exception.regions, kept.exception.result.regions))
+
+    def test_a_region_that_does_not_confirm_fails_a_rollback_and_a_stop(self):
+        client = self.client_of(self.proxy(Unconfirming))
+        for change in (client.rollback, client.stop):
+            with self.assertRaisesRegex(althing.Unconfirmed, "eu-west did not confirm") as late:
+                change("pay", reason="harm", timeout=0)
+            self.assertEqual(["eu-west"], late.exception.regions)
+        client.stop("pay", reason="harm", regions=["us-east"], timeout=0)
 
     def test_a_warning_after_a_change_raises_nothing_where_warnings_are_errors(self):
         with warnings.catch_warnings(), contextlib.redirect_stderr(io.StringIO()) as said:
             warnings.simplefilter("error")
-            self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
-        self.assertIn("model stop pay", said.getvalue())
+            self.assertRaises(althing.VersionKept, self.client_of(self.proxy(RollsBackPartly)).rollback, "pay", reason="harm")
+        self.assertIn("ends rollout R", said.getvalue())
 
     def test_a_rollback_names_the_rollout_of_another_version_that_it_ends(self):
-        with self.assertWarnsRegex(UserWarning, "ends rollout R of v3 in us-east"):
+        with self.assertWarnsRegex(UserWarning, "ends rollout R of v3 in us-east"), self.assertRaises(althing.VersionKept):
             self.client_of(self.proxy(RollsBackPartly)).rollback("pay", reason="harm")
 
     def test_row_numbers_are_taken_for_ids_only_with_a_warning(self):
@@ -553,27 +572,37 @@ class ClientTest(unittest.TestCase):
         self.client.register(self.model, 2, CLASSIFIER.read_bytes(), examples=EXAMPLES, timeout=None)
         rollout = self.client.start_rollout(self.model, 2, regions=[US["region"]])
         act("approver-1", self.client.rollout(rollout), "approve")
-        self.assertEqual("2", self.client.rollback(self.model, 2, reason="a \x1b[2Jdoubt").version)
+        self.assertEqual("2", self.client.rollback(self.model, 2, reason="a \x1b[2Jdoubt", timeout=60).version)
         with self.assertRaisesRegex(althing.RolloutFailed, r"a \?\[2Jdoubt"):
             self.client.watch(rollout, timeout=90, progress=None)
 
-    def test_a_reason_overrides_a_quarantine_with_a_warning(self):
+    def test_no_reason_overrides_a_quarantine(self):
         self.client.create_model(self.model)
         self.client.register(self.model, "v1", CLASSIFIER, examples=EXAMPLES)
         self.client.start_rollout(self.model, "v1", regions=[US["region"]])
         self.client.rollback(self.model, "v1", reason="leaks")
-        with self.assertWarnsRegex(UserWarning, "quarantined.*leaks"):
+        with self.assertRaisesRegex(althing.NotNow, "quarantined.*leaks.*despite_quarantine=True"):
             self.client.start_rollout(self.model, "v1", regions=[US["region"]], reason="weekly")
-        self.client.rollback(self.model, "v1", reason="leaks")
+        self.assertRaises(althing.InvalidInput, self.client.start_rollout, self.model, "v1", reason="weekly", despite_quarantine="false")
+        again = self.client.start_rollout(self.model, "v1", regions=[US["region"]], reason="no leak", despite_quarantine=True)
+        self.assertEqual("aborted", self.client.abort(again, reason="it leaks").state)
 
-        def unanswered(path, **how):
-            raise althing.Unavailable("no answer")
-
-        client = self.client_of(US["api"])
-        client._api.get = unanswered
-        with self.assertWarnsRegex(UserWarning, "not be read whether the rollout overrides a quarantine"):
-            client.start_rollout(self.model, "v1", regions=[US["region"]], reason="weekly")
-        self.client.rollback(self.model, "v1", reason="leaks")
+    def test_a_fix_gets_all_users_at_once_after_its_approval(self):
+        self.client.create_model(self.model)
+        for version in ("v1", "v2"):
+            self.client.register(self.model, version, CLASSIFIER, examples=EXAMPLES)
+        first = self.client.start_rollout(self.model, "v1", regions=[US["region"]], reason="a fix", urgent=True)
+        self.assertTrue(first.raw["urgency"]["granted"])
+        act("approver-1", self.client.rollout(first), "approve")
+        self.client.watch(first, timeout=90, progress=None)
+        second = self.client.start_rollout(self.model, "v2", regions=[US["region"]])
+        act("approver-1", self.client.rollout(second), "approve")
+        while self.client.rollout(second).regions[US["region"]].phase == "waiting":
+            time.sleep(0.1)
+        self.assertFalse(self.client.promote(second, reason="a fix", full=True).raw["urgency"]["granted"])
+        act("approver-1", self.client.rollout(second), "approve")
+        self.assertEqual("succeeded", self.client.watch(second, timeout=90, progress=None).state)
+        self.client.stop(self.model, reason="enough", timeout=60)
 
     def test_labels_may_be_a_table_that_gives_its_rows_as_polars_does(self):
         table = SimpleNamespace(columns=["requestId", "label"], to_dicts=lambda: [{"requestId": "r-1", "label": 1}])

@@ -36,6 +36,9 @@ ${content}
 @if(layout.whole())
 <dialog id="ask" aria-labelledby="ask-title"><form method="dialog"><h2 id="ask-title"></h2><p class="note" id="ask-subject"></p><p id="ask-old" class="doubtful" role="alert" hidden></p><p id="ask-what" translate="no"></p><div id="ask-versions" class="edits"></div>
 <fieldset id="ask-regions" hidden><legend>Regions</legend></fieldset>
+<fieldset id="ask-options" hidden><legend>Only with a reason</legend>
+<label><input type="checkbox" value="urgent"> Urgent: once it is approved, all users get it at once</label>
+<label><input type="checkbox" value="despiteQuarantine"> Despite its quarantine</label></fieldset>
 <label for="ask-words">Why</label><input id="ask-words" autocomplete="off" maxlength="1000">
 <p id="ask-fault" class="bad" role="alert"></p>
 <menu><button value="cancel" type="button" class="quiet" id="ask-cancel">Cancel</button><button value="ok" id="ask-ok"></button></menu></form></dialog>

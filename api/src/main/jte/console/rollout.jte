@@ -12,12 +12,14 @@
 <p>Requested by ${People.requester(rollout)} at @template.console.time(at = rollout.requestedAt())@if(rollout.commit().isPresent()) by commit <code>${rollout.commit().get().brief()}</code>@endif@if(!rollout.reason().isEmpty()): ${rollout.reason()}@endif.
 @for(var approval : rollout.approvals()) Approved by ${People.approver(approval)}@if(!approval.comment().isEmpty()): ${approval.comment()}@endif.@endfor
 </p>
+@if(rollout.urgent() || rollout.urgencyAwaited().isPresent())!{var urgency = rollout.urgency().get();}<p class="doubtful" id="urgency">Urgent: ${People.of(urgency.requestedBy(), urgency.requesters())} ${urgency.granted() ? "asked" : "asks"} that all users get ${rollout.version().value()} at once: ${urgency.reason()}.
+@for(var approval : urgency.approvals()) Approved by ${People.approver(approval)}.@endfor</p>@endif
 <p class="links"><a href="/console/rollouts/${rollout.id().value()}/postmortem">Postmortem</a>
 @if(page.difference().isPresent())<a href="/console/models/${rollout.model().value()}/compare?a=${page.difference().get().before().value()}&amp;b=${rollout.version().value()}">Compare with the version before</a>@endif
 <a href="/console/policies/compare?a=0&amp;b=${rollout.policySet()}">Policy set ${rollout.policySet()}</a> <a href="/console/audit?rollout=${rollout.id().value()}">Audit entries with its id</a> <a href="/console/audit?model=${rollout.model().value()}">The model's audit entries</a></p>
 <div class="actions">
 @for(var action : page.actions())
-<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-ends="${page.onStart()}" data-required="${page.needsReason(action)}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
+<button type="button" class="${action.style()}" data-post="${action.path()}" data-field="${action.field()}" data-body="${action.body()}" data-ends="${page.onStart()}" data-required="${page.needsReason(action)}" data-options="${page.options(action)}" data-seen="${page.seen(action)}" data-what="${page.effect(action)}" disabled="${!action.allowed()}" title="${action.allowed() ? "" : "you may not do this"}">${action.name()}</button>
 @endfor
 @if(page.recall().isEmpty())<p class="note">Its version was renamed or deleted.</p>
 @elseif(page.reach() == RolloutPage.Reach.SERVED)<button type="button" class="stop" data-post="/v1/models/${rollout.model().value()}/rollback" data-field="reason" data-required data-body="${page.recall().get().body(rollout.version())}" data-what="${leaves ? page.recall().get().words(rollout.version()) : page.recall().get().wordsElsewhere(rollout.version())}" disabled="${!page.recall().get().allowed()}">Emergency rollback</button>

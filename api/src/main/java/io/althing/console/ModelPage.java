@@ -221,7 +221,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         : "Absent or on hold, and left out: " + String.join(", ", regions.away()) + ". ")
                 + regions.ends() + version.quarantine()
                         .map(why -> version.version().version() + " is quarantined (" + why
-                                + "); with a reason it is rolled out all the same.")
+                                + "); it is rolled out only if you tick \"Despite its quarantine\".")
                         .orElse("");
     }
 

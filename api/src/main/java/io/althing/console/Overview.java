@@ -215,6 +215,9 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
     private static Optional<Need> need(Rollout rollout) {
         String what = rollout.model() + " " + rollout.version();
         String link = "/console/rollouts/" + rollout.id();
+        if (rollout.urgencyAwaited().isPresent()) {
+            return Optional.of(new Need("the full promotion of " + what + " waits for approval", link));
+        }
         return switch (rollout.state()) {
             case AWAITING_APPROVAL -> Optional.of(new Need(what + " waits for approval", link));
             case PAUSED -> Optional.of(new Need(what + " is paused: " + rollout.why(), link));

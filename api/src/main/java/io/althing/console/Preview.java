@@ -2,7 +2,6 @@ package io.althing.console;
 
 import io.althing.page.Words;
 import io.althing.registry.Actor;
-import io.althing.registry.CanaryShare;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.Freeze;
@@ -18,7 +17,6 @@ import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Segment;
-import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
@@ -77,26 +75,8 @@ record Preview(RegistryState state, Actor reader) {
                 .map(region -> region + " will keep " + rollout.version() + ".");
         return Stream
                 .of(targets(accepted).map(target -> target.region() + serves(target)), kept,
-                        retiring(rollout, accepted).stream(),
                         warnings(rollout.model(), accepted))
                 .flatMap(sentences -> sentences).collect(Collectors.joining(" "));
-    }
-
-    /** The regions that have served the version before, and lose it as a rollback target. */
-    private Optional<String> retiring(Rollout rollout, Outcome.Accepted accepted) {
-        RegistryState after = Registry.after(state, accepted, Instant.now());
-        String regions = rollout.scope().stream()
-                .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
-                        .flatMap(ServingTarget::stable).filter(rollout.version()::equals).isEmpty())
-                .filter(region -> {
-                    String key = Table.key(rollout.model(), region, rollout.version());
-                    return state.get(Table.SERVED, key).filter(served -> !served.retired()).isPresent()
-                            && after.get(Table.SERVED, key).filter(Served::retired).isPresent();
-                }).map(Region::value).collect(Collectors.joining(", "));
-        return regions.isEmpty()
-                ? Optional.empty()
-                : Optional.of("Rollbacks in " + regions + " will not return to " + rollout.version()
-                        + " until it is rolled out there again.");
     }
 
     /** @param version empty for the one that the registry chooses */

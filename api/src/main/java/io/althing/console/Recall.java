@@ -163,7 +163,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     /** What a person is told who is about to roll back a version that no region serves. */
     public String quarantineWords(VersionId version) {
         return "No rollback will return to " + version + ", and a new rollout of it"
-                + " will need a reason. If one was requested or it is served by now, it is rolled back."
+                + " must say \"Despite its quarantine\". If one was requested or it is served by now, it is rolled back."
                 + (segments ? ofSegments() : "") + effects.getOrDefault(Optional.of(version), "");
     }
 

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  *
  * @param recall empty once its version is renamed or deleted
  * @param approvable whether it waits for the approval of people with the reader's roles, and the reader has neither requested nor approved it
+ * @param quarantined whether its version is
  * @param ballots its rollback votes, the newest first
  * @param approvers the roles whose approval it waits for
  * @param waivable the regions that a person can let go on without a result of their analysis
@@ -41,13 +42,16 @@ import java.util.stream.Stream;
  * @param onStart the regions that get no canary, the freezes, and what its beginning would end of the rollout before
  */
 public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<RegionButton> exits, Reach reach,
-        Journey journey, boolean approvable,
+        Journey journey, boolean approvable, boolean quarantined,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onReject,
         String refusal, String onStart, String onResume,
         List<Figures> figures, List<Ballot> ballots,
         Optional<Difference> difference, List<Difference.Replaced> replaced, List<Shares> shares,
         List<StoryLine> story) {
     private static final String WITHOUT_EVIDENCE = "{\"withoutEvidence\":true}";
+    private static final String PROMOTE_FULL = "Promote in full";
+    private static final String APPROVE_FULL = "Approve full promotion";
+    private static final String REJECT_FULL = "Reject full promotion";
 
     public RolloutPage {
         exits = List.copyOf(exits);
@@ -100,6 +104,26 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
         Rollout.State state = journey.rollout().state();
         String path = "/v1/rollouts/" + journey.rollout().id() + "/";
         boolean operates = may(Actor.Role.OPERATOR);
+        var actions = new ArrayList<>(usual(state, path, operates));
+        // the abort stays last
+        actions.addAll(Math.max(0, actions.size() - 1), urgent(path, operates).toList());
+        return actions;
+    }
+
+    private Stream<Action> urgent(String path, boolean operates) {
+        Rollout rollout = journey.rollout();
+        if (rollout.urgencyAwaited().isPresent()) {
+            return Stream.of(
+                    new Action(APPROVE_FULL, path + "approve", approvable, "comment", "{\"meaning\":\"approve\"}",
+                            "go"),
+                    new Action(REJECT_FULL, path + "approve", may(Actor.Role.APPROVER), "comment",
+                            "{\"meaning\":\"reject\"}", ""));
+        }
+        return Stream.of(new Action(PROMOTE_FULL, path + "promote", operates, "reason", "{\"full\":true}", ""))
+                .filter(_ -> rollout.state().analysed() && !rollout.urgent());
+    }
+
+    private List<Action> usual(Rollout.State state, String path, boolean operates) {
         return switch (state) {
             case AWAITING_APPROVAL -> List.of(
                     new Action("Approve", path + "approve", approvable, "comment", "{\"meaning\":\"approve\"}",
@@ -125,7 +149,12 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
     }
 
     public boolean needsReason(Action action) {
-        return promotion.opensWindows(action) || action.name().equals("Reject");
+        return promotion.opensWindows(action) || List.of("Reject", PROMOTE_FULL, REJECT_FULL).contains(action.name());
+    }
+
+    /** The choices that the action's dialog offers, by their names in the API. */
+    public String options(Action action) {
+        return action.name().equals(PROMOTE_FULL) && quarantined ? "despiteQuarantine" : "";
     }
 
     private boolean may(Actor.Role role) {
@@ -156,6 +185,17 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
 
     /** What the dialog says before the action is sent; empty if its name says enough. */
     public String effect(Action action) {
+        String allUsers = "All users get " + journey.rollout().version()
+                + " at once, without further steps, pauses or waves. Probation still applies. ";
+        if (action.name().equals(PROMOTE_FULL)) {
+            return allUsers + "First it needs the approvals that the policies ask for.";
+        }
+        if (action.name().equals(APPROVE_FULL)) {
+            return (allUsers + refusal).strip();
+        }
+        if (action.name().equals(REJECT_FULL)) {
+            return "The rollout goes on in its steps.";
+        }
         if (action.path().endsWith("/abort")) {
             return onAbort;
         }
@@ -170,7 +210,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
             return onReject;
         }
         if (action.name().equals("Approve")) {
-            return (onStart + refusal).strip();
+            return ((journey.rollout().urgent() ? "This rollout is urgent. " + allUsers : "") + onStart + refusal)
+                    .strip();
         }
         String regions = waivable.stream().map(Region::value).collect(Collectors.joining(", "));
         if (!action.path().endsWith("/resume")) {
@@ -222,17 +263,15 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
         Optional<Recall> recall = state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                 .map(version -> Recall.of(state, rollout.model(), layout).with(preview, rollout.model(),
                         rollout.version()));
-        boolean approvable = rollout.state() == Rollout.State.AWAITING_APPROVAL
-                && layout.reaches(rollout)
+        boolean awaits = rollout.state() == Rollout.State.AWAITING_APPROVAL || rollout.urgencyAwaited().isPresent();
+        boolean approvable = awaits && layout.reaches(rollout)
                 && Approvals.wanted(state, rollout).stream().anyMatch(layout.actor()::has)
-                && Stream.concat(rollout.requesters().stream(),
-                        rollout.approvals().stream().flatMap(approval -> approval.people().stream()))
-                        .noneMatch(layout.actor().people()::contains);
+                && Approvals.involved(rollout).noneMatch(layout.actor().people()::contains);
         return new RolloutPage(layout, recall,
                 recall.map(own -> RegionButton.exits(preview, rollout, own)).orElse(List.of()),
                 Reach.of(state, rollout), Journey.of(state, rollout, now),
-                approvable,
-                rollout.state() == Rollout.State.AWAITING_APPROVAL ? Approvals.wanted(state, rollout) : List.of(),
+                approvable, !quarantine(state, rollout).isEmpty(),
+                awaits ? Approvals.wanted(state, rollout) : List.of(),
                 Promotion.of(state, rollout, now), Questions.waivable(state, rollout, now.time()),
                 preview.abort(rollout), preview.reject(rollout),
                 approvable ? quarantine(state, rollout) + preview.refusedApproval(rollout) : "",
@@ -263,7 +302,7 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
                         + " at once, without a canary. ";
     }
 
-    /** The reason of the request has overridden it, perhaps unknowingly. */
+    /** The request has overridden it, which an approver must know. */
     private static String quarantine(RegistryState state, Rollout rollout) {
         return state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
                 .flatMap(version -> Segments.quarantine(state, version))
@@ -280,7 +319,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
     }
 
     RolloutPage with(List<Figures> live, List<Ballot> votes, List<Shares> traffic, List<StoryLine> happened) {
-        return new RolloutPage(layout, recall, exits, reach, journey, approvable, approvers, promotion, waivable,
+        return new RolloutPage(layout, recall, exits, reach, journey, approvable, quarantined, approvers, promotion,
+                waivable,
                 onAbort,
                 onReject, refusal, onStart, onResume, live,
                 votes, difference, replaced, traffic, happened);

@@ -87,6 +87,9 @@ public record StoryLine(Happened entry, List<Link> links) {
     private static Optional<RolloutId> rollout(Event event) {
         return switch (event) {
             case Event.RolloutApproved e -> Optional.of(e.rollout());
+            case Event.UrgencyRequested e -> Optional.of(e.rollout());
+            case Event.UrgencyApproved e -> Optional.of(e.rollout());
+            case Event.UrgencySettled e -> Optional.of(e.rollout());
             case Event.RolloutMoved e -> Optional.of(e.rollout());
             case Event.RegionAdvanced e -> Optional.of(e.rollout());
             case Event.RegionRolledBack e -> Optional.of(e.rollout());

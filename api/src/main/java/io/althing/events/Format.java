@@ -20,7 +20,7 @@ public enum Format {
     private static final Set<String> NEWS = Set.of("rollout-requested", "rollout-approved", "rollout-moved",
             "region-rolled-back", "region-cannot-serve", "rollback-vote-settled", "version-quarantined",
             "model-rolled-back", "serving-stopped", "policy-set-activated", "candidate-rejected",
-            "rollouts-frozen", "rollouts-unfrozen");
+            "rollouts-frozen", "rollouts-unfrozen", "urgency-requested", "urgency-settled");
 
     /** Whether the receiver may choose events; the others are told of what they are for. */
     boolean choosy() {

@@ -141,6 +141,9 @@ final class Story {
         return switch (event) {
             case Event.RolloutRequested e -> Optional.of(e.rollout());
             case Event.RolloutApproved e -> Optional.of(e.rollout());
+            case Event.UrgencyRequested e -> Optional.of(e.rollout());
+            case Event.UrgencyApproved e -> Optional.of(e.rollout());
+            case Event.UrgencySettled e -> Optional.of(e.rollout());
             case Event.RolloutMoved e -> Optional.of(e.rollout());
             case Event.RegionAdvanced e -> Optional.of(e.rollout());
             case Event.WindowPassed e -> Optional.of(e.rollout());

@@ -250,7 +250,15 @@ public final class Words {
                 Optional.of("rollout of " + e.model() + " " + e.version() + " requested by "
                         + People.of(e.requestedBy(), e.requesters())
                         + in(e.commit()) + (e.state() == Rollout.State.AWAITING_APPROVAL ? "; it needs approval" : "")
-                        + (e.reason().isBlank() ? "" : "; reason: " + e.reason()));
+                        + (e.reason().isBlank() ? "" : "; reason: " + e.reason())
+                        + e.despiteQuarantine().map(why -> "; despite its quarantine (" + why + ")").orElse(""));
+            case Event.UrgencyRequested e -> Optional.of(People.of(e.urgency().requestedBy(), e.urgency().requesters())
+                    + " asks that all users get the version at once" + because(e.urgency().reason()));
+            case Event.UrgencyApproved e -> Optional.of(
+                    "full promotion approved by " + People.approver(e.approval()) + because(e.approval().comment()));
+            case Event.UrgencySettled e -> Optional.of((e.granted()
+                    ? "all users get the version at once"
+                    : "full promotion rejected; the rollout goes on in its steps") + because(e.why()));
             case Event.RolloutApproved e ->
                 Optional.of("approved by " + People.approver(e.approval()) + because(e.approval().comment()));
             case Event.RolloutMoved e -> Optional.of("rollout " + of(e.state())

@@ -3,6 +3,7 @@ package io.althing.resource;
 import io.althing.audit.json.Json;
 import io.althing.http.Answer;
 import io.althing.http.Call;
+import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
 import io.althing.http.Ulids;
@@ -36,6 +37,9 @@ final class RolloutResource implements Resource {
     /** What a caller says who resumes a rollout. */
     record Resumption(RolloutId rollout, String reason, boolean withoutEvidence) {}
 
+    /** What a caller says who promotes a rollout. */
+    record Promotion(RolloutId rollout, String reason, boolean full, boolean despiteQuarantine) {}
+
     private record Whole(Rollout rollout, List<RegionRollout> parts, Map<Region, StepGates.Wait> waits,
             List<Region> bandits, List<Region> mirrors, List<Region> waivable, List<Region> waived) {}
 
@@ -48,7 +52,7 @@ final class RolloutResource implements Resource {
                 Map.of("meaning", Json.string("approve"), "comment", Json.string(""))));
         routes.operation("pauseRollout", call -> act(call, Command.PauseRollout.class, NO_REASON));
         routes.operation("resumeRollout", this::resume);
-        routes.operation("promoteRollout", call -> act(call, Command.PromoteRollout.class, NO_REASON));
+        routes.operation("promoteRollout", this::promote);
         routes.operation("abortRollout", call -> act(call, Command.AbortRollout.class, NO_REASON));
         routes.operation("reportStepPassed", call -> report(call, Command.ReportStepPassed.class));
         routes.operation("reportFinding", call -> report(call, Command.ReportFinding.class));
@@ -91,6 +95,20 @@ final class RolloutResource implements Resource {
         return call.propose(wanted.withoutEvidence()
                 ? new Command.ResumeWithoutEvidence(id, wanted.reason())
                 : new Command.ResumeRollout(id, wanted.reason())).compose(receipt -> row(id).after(call, receipt, 200));
+    }
+
+    private Future<Answer> promote(Call call) {
+        RolloutId id = call.path("rollout", RolloutId::new);
+        Promotion wanted = call.wire().read(Promotion.class, call.json(), Map.of("rollout", id.value()),
+                Map.of("reason", Json.string(""), "full", Json.bool(false), "despiteQuarantine", Json.bool(false)));
+        if (wanted.despiteQuarantine() && !wanted.full()) {
+            throw Problems.invalidField("despiteQuarantine", "only a full promotion takes 'despiteQuarantine'")
+                    .asException();
+        }
+        return call.propose(wanted.full()
+                ? new Command.PromoteFully(id, wanted.reason(), wanted.despiteQuarantine())
+                : new Command.PromoteRollout(id, wanted.reason()))
+                .compose(receipt -> row(id).after(call, receipt, 200));
     }
 
     private <T extends Command> Future<Answer> act(Call call, Class<T> type, Map<String, Json> defaults) {

@@ -242,6 +242,7 @@ function ask(button, reason = '') {
   words.hidden = words.labels[0].hidden = !button.dataset.field;
   words.required = 'required' in button.dataset;
   offerRegions(button.dataset);
+  offerOptions(button.dataset.options?.split(' ') ?? []);
   offerVersions(button.dataset);
   shownEnds = endsInDialog = button.dataset.ends?.trim() ?? '';
   dialog.querySelector('#ask-subject').textContent = subjectOf(button.dataset);
@@ -296,7 +297,7 @@ function offerVersions({what = ''}) {
 // What is changed after the press would not be sent.
 function lock(sending) {
   const ok = dialog.querySelector('#ask-ok');
-  ok.disabled = dialog.querySelector('#ask-regions').disabled = dialog.querySelector('#ask-words').readOnly = sending;
+  ok.disabled = dialog.querySelector('#ask-regions').disabled = dialog.querySelector('#ask-options').disabled = dialog.querySelector('#ask-words').readOnly = sending;
   // a disabled button loses the focus
   if (!sending && document.activeElement === document.body) ok.focus();
 }
@@ -312,24 +313,19 @@ function offerRegions({regions, unserved}) {
   }));
 }
 
+// Nothing is ticked when a dialog opens.
+function offerOptions(names) {
+  const boxes = [...dialog.querySelectorAll('#ask-options input')];
+  for (const box of boxes) [box.checked, box.parentElement.hidden] = [false, !names.includes(box.value)];
+  dialog.querySelector('#ask-options').hidden = boxes.every(box => box.parentElement.hidden);
+}
+
 // browsers have crypto.randomUUID only over HTTPS and on localhost
 function newKey() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
-// A reason overrides a quarantine, also one that began after the page was made. These checks need a quorum: a node that is cut off would miss the news.
-async function unseenQuarantine(button, body) {
-  const {model, version, reason} = JSON.parse(body);
-  if (button.dataset.post !== '/v1/rollouts' || !reason.trim()) return undefined;
-  const shown = dialog.querySelector('#ask-what').textContent;
-  const now = await fetch(`/v1/models/${model}/versions/${version}`, {
-    headers: {'X-Requested-With': 'console'}, signal: AbortSignal.timeout(PATIENCE),
-  }).then(answer => answer.ok ? answer.json() : [401, 404].includes(answer.status) && {}).catch(() => undefined);
-  const doubt = `This node does not say whether ${version} is quarantined by now; your reason would override that.`;
-  if (!now) return shown.includes(doubt) ? undefined : doubt;
-  return now.quarantine && !shown.includes(`(${now.quarantine})`) ? `${version} is quarantined now (${now.quarantine}).` : undefined;
-}
-
+// These checks need a quorum: a node that is cut off would miss the news.
 // A version that was never rolled out can be archived, or be deleted and its name be given to other files.
 async function unseenReplacement({dataset: {post, version, created}}) {
   if (!created) return undefined;
@@ -458,21 +454,22 @@ function staying(work) {
 async function send() {
   const {field, post, seen, method = 'POST'} = pressed.dataset;
   const regions = pressed.dataset.regions && [...dialog.querySelectorAll('#ask-regions :checked')].map(box => box.value);
-  if ('required' in pressed.dataset && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
+  const options = Object.fromEntries([...dialog.querySelectorAll('#ask-options :checked')].map(box => [box.value, true]));
+  if (('required' in pressed.dataset || Object.keys(options).length) && !dialog.querySelector('#ask-words').value.trim()) { fault.textContent = 'Say why'; return; }
   // the node takes an empty list for all
   if (regions?.length === 0) { fault.textContent = 'Choose at least one region'; return; }
   const emergency = isEmergency(pressed.dataset);
   const unsure = emergency && (!silence.hidden || content.querySelector('#cut-off .band'));
   const version = emergency && named(dialog.querySelector('#ask-what').textContent);
   if (unsure && !version) { fault.textContent = "This node may not know the newest version. Open another region's console, or press a version's \"Roll back\""; return; }
-  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...field && {[field]: dialog.querySelector('#ask-words').value.trim()}});
+  const body = JSON.stringify({...JSON.parse(pressed.dataset.body), ...version && {version}, ...regions && {regions}, ...options, ...field && {[field]: dialog.querySelector('#ask-words').value.trim()}});
   // the same again after no answer, or after one that does not know the outcome, is the same request, which takes effect once
   if (sent.body !== body) sent = {...sent, body, key: newKey()};
   const [request, button] = [sent, pressed];
   lock(true);
   fault.textContent = '';
   const starts = post === '/v1/rollouts';
-  const news = (await staying(Promise.all([unseenQuarantine, unseenReplacement, unseenServing, unseenEnd, unseenLoss, unseenVersion, unseenRegions, unseenFailure].map(check => check(pressed, body))))).filter(Boolean).join(' ');
+  const news = (await staying(Promise.all([unseenReplacement, unseenServing, unseenEnd, unseenLoss, unseenVersion, unseenRegions, unseenFailure].map(check => check(pressed, body))))).filter(Boolean).join(' ');
   // nothing is sent yet, so Cancel still counts
   if ((starts || /\/(lift-quarantine|approve|promote|resume|stage)$/.test(post)) && (!dialog.open || sent !== request)) return;
   if (news) {
@@ -524,6 +521,11 @@ async function send() {
     reopen();
     fault.textContent = failure(answer, said, sent.unsettled);
     sent.unsettled ||= leavesOpen(answer, said) && sent.key;
+    // the quarantine may have begun since the page was made
+    if (said?.rule === 'quarantined' && (starts || JSON.parse(body).full)) {
+      dialog.querySelector('#ask-options').hidden = dialog.querySelector('#ask-options [value=despiteQuarantine]').parentElement.hidden = false;
+      fault.textContent = fault.textContent.replace('give --despite-quarantine and', 'tick "Despite its quarantine" and give');
+    }
     if (said?.detail?.includes('To serve nothing: ')) offerVersions({what: said.detail});
     if (emergency && said?.rule === 'rolled-back-already') {
       fault.textContent = fault.textContent.replace(/(\. If another version does harm|; to take ).*|$/, '. If another version does harm, cancel and press "Roll back" beside it');

@@ -84,7 +84,7 @@ class EndedRolloutTest {
     void the_emergency_dialog_names_a_button_that_is_there_after_a_stop_in_one_region() {
         Moves.rollOut(region, Town.V2, "[\"ap-south\"]", Town.AP, 4);
         region.propose(Town.OPERATOR, new Command.StopServing(Town.DIGITS, List.of(Town.AP), "harm"));
-        assertThat(page("/console/models/digits")).doesNotContain("Quarantine").contains("To quarantine it, press");
+        assertThat(page("/console/models/digits")).doesNotContain(QUARANTINE).contains("To quarantine it, press");
         Moves.confirm(region, Town.AP);
         assertThat(page("/console/models/digits")).containsOnlyOnce(QUARANTINE).contains("To quarantine it, press");
     }

@@ -74,13 +74,13 @@ class ModelPageTest {
     }
 
     @Test
-    void whoever_rolls_out_a_quarantined_version_is_told_that_a_reason_overrides_the_quarantine() {
+    void whoever_rolls_out_a_quarantined_version_is_told_what_overrides_the_quarantine() {
         town.live(Town.V2);
         assertThat(page().trial(new VersionEntries(town.state()).of(town.stored(Town.V2))))
                 .doesNotContain("quarantined");
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         assertThat(page().trial(new VersionEntries(town.state()).of(town.stored(Town.V2))))
-                .contains(" is quarantined", "with a reason");
+                .contains(" is quarantined", "Despite its quarantine");
     }
 
     @Test

@@ -3,8 +3,8 @@ package io.althing.console;
 import static io.althing.registry.Town.DIGITS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.history.Difference;
 import io.althing.catalog.VersionEntries;
+import io.althing.history.Difference;
 import io.althing.history.RolloutRows;
 import io.althing.page.Page;
 import io.althing.registry.Actor;
@@ -47,18 +47,13 @@ class PreviewTest {
     }
 
     @Test
-    void ending_a_request_says_that_its_version_is_no_rollback_target_then() {
+    void ending_a_request_leaves_its_version_the_rollback_target() {
         Town plain = Town.serving();
         plain.live(Town.V2);
         plain.live(Town.V3);
         RolloutId id = plain.requests(Town.V2);
-        assertThat(List.of(new Preview(plain.state(), Town.OPERATOR).abort(plain.rollout(id)),
-                new Preview(plain.state(), Town.APPROVER).reject(plain.rollout(id))))
-                .allSatisfy(words -> assertThat(words)
-                        .contains("Rollbacks in ap-south, eu-west, us-east will not return to v2"));
-
         plain.does(Town.OPERATOR, new Command.AbortRollout(id, "a slip"));
-        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words()).contains("will serve digits v1");
+        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words()).contains("will serve digits v2");
         assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().journey().parts())
                 .extracting(Journey.Part::phase).containsOnly("not begun");
     }
@@ -345,8 +340,7 @@ class PreviewTest {
         town.confirmAll();
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.confirmAll();
-        town.does(Town.OPERATOR,
-                new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS, Town.V2, List.of(), "again"));
+        town.requests(Town.V2);
         assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("no region changes",
                 "press \"Roll back\" beside");
     }

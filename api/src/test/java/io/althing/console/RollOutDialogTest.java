@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A reason given to "Roll out" overrides a quarantine, so the dialog looks for one first. In a real browser, where one is installed. */
+/** The dialog of "Roll out" tells what has changed behind it, and makes exceptions only if they are ticked. In a real browser, where one is installed. */
 class RollOutDialogTest {
     private static final String CONFIRM = "document.querySelector('#ask-ok').click()";
     private static TestRegion region;
@@ -93,13 +93,17 @@ class RollOutDialogTest {
     }
 
     @Test
-    void a_quarantine_that_begins_behind_the_dialog_is_overridden_only_once_shown() throws Exception {
+    void a_quarantine_that_begins_behind_the_dialog_is_overridden_only_once_that_is_ticked() throws Exception {
         region.as(Town.ADMIN).post("/v1/rollouts", "{\"model\": \"digits\", \"version\": \"v1\"}");
         region.as(Town.ADMIN).post("/v1/models/digits/rollback", "{\"version\": \"v1\", \"reason\": \"leaks\"}");
         browser.value(CONFIRM);
-        browser.await("/quarantined now.*leaks/.test(document.querySelector('#ask-what').textContent)");
-        browser.value(CONFIRM);
+        browser.await("/quarantined.*leaks.*tick/.test(document.querySelector('#ask-fault').textContent)");
+        browser.value("ask.querySelectorAll('#ask-options label:not([hidden]) input').forEach(box => box.click());"
+                + CONFIRM);
         browser.await("location.pathname.startsWith('/console/rollouts/') && document.readyState === 'complete'");
+        assertThat(browser.value("content.textContent").asText()).contains(
+                "Urgent: olga asked that all users get v1 at once",
+                "despite its quarantine");
     }
 
     @Test
@@ -179,19 +183,6 @@ class RollOutDialogTest {
         assertThat(browser.value("document.querySelector('#ask-ok').disabled").asBoolean()).as("it sends").isFalse();
         browser.enter(false);
         browser.await("document.querySelector('#ask-ok').disabled");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"Promise.reject(new Error('timed out'))",
-            "Promise.resolve(Response.json({}, {status: 503}))",
-            "Promise.resolve(Response.json({}, {status: to.includes('consistency=local') ? 200 : 503}))"})
-    void without_word_of_a_quarantine_the_dialog_asks_once_more(String answer) throws Exception {
-        lookUpGets(answer);
-        browser.value(CONFIRM);
-        browser.await("rollouts || document.querySelector('#ask-fault').textContent");
-        assertThat(browser.text()).contains("does not say whether v1 is quarantined");
-        browser.value(CONFIRM);
-        browser.await("rollouts === 1");
     }
 
     @Test

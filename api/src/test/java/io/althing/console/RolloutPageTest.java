@@ -128,12 +128,13 @@ class RolloutPageTest {
         RolloutId id = town.rollout(Town.V2);
         town.advance(id, Town.AP);
         town.does(Town.OPERATOR, new Command.PauseRollout(id, "lunch"));
-        assertThat(buttons(town, id, Town.OPERATOR)).containsExactly("Resume", "Abort");
+        assertThat(buttons(town, id, Town.OPERATOR)).containsExactly("Resume", "Promote in full", "Abort");
 
         town.doesAt(Town.OPERATOR, town.rollout(id).revision(), new Command.ResumeRollout(id, ""));
         town.does(Town.agent(Town.AP),
                 new Command.ReportFinding(id, Town.AP, Finding.INCONCLUSIVE, "few users", Town.signed(Town.AP)));
-        assertThat(buttons(town, id, Town.OPERATOR)).containsExactly("Resume", "Resume without evidence", "Abort");
+        assertThat(buttons(town, id, Town.OPERATOR)).containsExactly("Resume", "Resume without evidence",
+                "Promote in full", "Abort");
     }
 
     @Test
@@ -149,8 +150,7 @@ class RolloutPageTest {
         town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.confirmAll();
-        var again = new RolloutId(town.ulid());
-        town.does(Town.OPERATOR, new Command.RequestRollout(again, Town.DIGITS, Town.V2, List.of(Town.EU), "nightly"));
+        RolloutId again = town.requests(Town.V2, Town.EU);
         var approver = new PageLayout("Rollout", "", Town.AP, Town.APPROVER, Optional.empty(), true, List.of());
         RolloutPage page = RolloutPage.of(town.state(), again, approver).orElseThrow();
         assertThat(List.of(page.journey().parts().getFirst().waits(), page.effect(page.actions().getFirst())))
@@ -168,9 +168,19 @@ class RolloutPageTest {
         assertThat(buttons(town, rollout, Town.person("ben", Actor.Role.APPROVER))).contains("Approve");
     }
 
+    @Test
+    void a_full_promotion_is_shown_to_those_who_may_approve_it() {
+        Town town = Town.serving();
+        RolloutId id = town.rollout(Town.V2);
+        town.doesAt(Town.ADMIN, town.rollout(id).revision(), new Command.PromoteFully(id, "a fix", false));
+
+        assertThat(buttons(town, id, Town.APPROVER)).containsExactly("Approve full promotion", "Reject full promotion");
+        assertThat(buttons(town, id, Town.ADMIN)).doesNotContain("Approve full promotion", "Promote in full");
+    }
+
     private static List<String> promotions(Town town, RolloutId rollout) {
         return RolloutPage.of(town.state(), rollout, FRAME).orElseThrow().actions().stream()
-                .filter(action -> action.path().endsWith("/promote"))
+                .filter(action -> action.path().endsWith("/promote") && !action.body().contains("full"))
                 .map(action -> action.name() + " [" + action.field() + "]").toList();
     }
 

@@ -101,9 +101,9 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         return rollouts(client).filter(rollout -> Views.text(rollout, "version").equals(asked.version().value()));
     }
 
-    /** Whether a rollout of the version had the file's reason: such a reason overrules no quarantine. */
-    boolean reasonIsUsed(ApiClient client) {
-        return alike(client).findAny().isPresent();
+    /** Whether the file says so, with a reason that no rollout of the version has had: the field may be left over from an earlier try. */
+    boolean overridesQuarantine(ApiClient client) {
+        return asked.despiteQuarantine() && alike(client).findAny().isEmpty();
     }
 
     /**
@@ -170,7 +170,8 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
     /** What to say if a quarantine keeps the file from starting its rollout. */
     String heldBy(String quarantine) {
         return "starts nothing, since " + asked.version() + " is quarantined now (" + quarantine
-                + "); to start it all the same, give the file a new reason";
+                + "); to start it all the same, give the file "
+                + (asked.despiteQuarantine() ? "" : "`despiteQuarantine: true` and ") + "a new reason";
     }
 
     /** Those of the model, the newest first. */
@@ -313,6 +314,9 @@ record FileRollout(Path path, RequestedRollout asked, Blob file, String after) {
         ObjectNode body = JsonNodes.object().put("rollout", id()).put("model", asked.model().value())
                 .put("version", asked.version().value()).put("reason", asked.reason());
         asked.regions().forEach(region -> body.withArray("regions").add(region.value()));
+        if (asked.despiteQuarantine()) {
+            body.put("despiteQuarantine", true);
+        }
         GitWorkTree.commitOf(path, file.bytes()).ifPresent(commit -> body.put("commit", commit.value()));
         return operator.need(ApiRequest.post("/v1/rollouts", body).withKey(UUID.randomUUID().toString())).json();
     }

@@ -174,14 +174,12 @@ final class ModelCommands {
         ApiRequest call = ApiRequest.post("/v1/models/" + model + "/stop", body).withKey(UUID.randomUUID().toString());
         ApiClient client = cluster.client("operator").connectedFirst();
         JsonNode stopped = client.need(call).json();
-        int exit = cluster.print(stopped,
+        cluster.print(stopped,
                 (json, out) -> out.println(model + " is no longer served in " + Views.join(json.path("regions"))
                         + "; audit entry " + Views.text(json, "auditIndex")));
         var news = new RollbackNews(client, model.value());
         stopped.path("segments")
                 .forEach(segment -> cluster.toPerson().println("the segment " + segment.asText() + " is stopped too"));
-        news.printLateToStop(asked, cluster.toPerson());
-        news.printLateSegments(stopped, cluster.toPerson());
-        return exit;
+        return news.afterStop(asked, cluster.toPerson()).and(news.ofSegments(stopped, cluster.toPerson())).exitCode();
     }
 }

@@ -332,7 +332,7 @@ final class PolicyWatch {
         return other.map(why -> "starts nothing, since " + why + "; to start another: " + file.command())
                 .or(() -> file.quarantine(client)
                         .filter(why -> !Optional.of(new Quarantine(file.asked().version(), why))
-                                .equals(overruled.get(Reason.of(file.asked()))) || file.reasonIsUsed(client))
+                                .equals(overruled.get(Reason.of(file.asked()))) || !file.overridesQuarantine(client))
                         .map(file::heldBy))
                 .or(() -> file.heldByStop(client, knownStops.getOrDefault(Reason.of(file.asked()), Map.of())))
                 .orElseGet(() -> {

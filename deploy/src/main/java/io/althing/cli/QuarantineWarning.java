@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Any reason overrides a quarantine, also one that a script gives to every rollout. So people are told of it. */
+/** Whoever approves or steers a rollout may not know that its request overrode a quarantine, or that one has begun since. */
 final class QuarantineWarning {
     private static final Set<String> BRINGING = Set.of("awaiting-approval", "running", "paused", "monitoring");
     private static final int NOT_FOUND = 404;

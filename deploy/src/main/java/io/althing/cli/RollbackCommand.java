@@ -18,7 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rollback", description = "Roll a version back at once, everywhere, without a vote; recorded with its reason.")
+@Command(name = "rollback", description = "Roll a version back at once, everywhere, without a vote; recorded with its reason."
+        + Withdrawal.CODES)
 final class RollbackCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -33,7 +34,7 @@ final class RollbackCommand implements Callable<Integer> {
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log")
     private String reason = "";
 
-    @Option(names = "--to", paramLabel = "VERSION", description = "where to (default: the newest version each region served that never failed)")
+    @Option(names = "--to", paramLabel = "VERSION", description = "where to: any version that has served well in some region and is not quarantined (default: the newest version each region served that never failed)")
     private Optional<VersionId> to = Optional.empty();
 
     @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these; the others go on (default: every region)")
@@ -50,8 +51,7 @@ final class RollbackCommand implements Callable<Integer> {
         ApiClient client = cluster.client("operator").connectedFirst();
         ApiResponse answer = client.need(call);
         var news = new RollbackNews(client, model.value());
-        int code = cluster.print(answer, news::print);
-        news.printLate(answer.json(), cluster.toPerson());
-        return code;
+        cluster.print(answer, news::print);
+        return news.afterRollback(answer.json(), cluster.toPerson()).exitCode();
     }
 }

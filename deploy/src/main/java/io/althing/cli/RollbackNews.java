@@ -64,38 +64,44 @@ final class RollbackNews {
     }
 
     /** Waits a little for the regions' word, names those that do not give it, and tells what the others serve. */
-    void printLate(JsonNode back, PrintWriter out) throws InterruptedException {
-        printLate((model + " " + back.path("version").asText()).strip(),
+    Withdrawal afterRollback(JsonNode back, PrintWriter out) throws InterruptedException {
+        Withdrawal own = printLate((model + " " + back.path("version").asText()).strip(),
                 among(back.path("regions")).or(target -> back.has("version") && leaves(target, back.path("version"))),
-                out);
+                _ -> false, out);
         printAliases(back.path("version"), out);
-        printLateSegments(back, out);
+        return own.and(ofSegments(back, out)).and(back.path("remaining").isEmpty() ? Withdrawal.DONE : Withdrawal.KEPT);
     }
 
     /** Names the regions that do not confirm for a segment that followed a rollback or a stop. */
-    void printLateSegments(JsonNode answer, PrintWriter out) throws InterruptedException {
+    Withdrawal ofSegments(JsonNode answer, PrintWriter out) throws InterruptedException {
+        Withdrawal all = Withdrawal.DONE;
         for (JsonNode segment : answer.path("segments")) {
             String name = segment.asText();
             String check = ". To check: althing model show " + name;
-            new RollbackNews(client, name, start).awaited(any -> true).ifPresentOrElse(
+            Optional<List<JsonNode>> read = new RollbackNews(client, name, start).awaited(any -> true);
+            all = all.and(read.map(targets -> confirmation(targets, _ -> true)).orElse(Withdrawal.UNCONFIRMED));
+            read.ifPresentOrElse(
                     targets -> late(targets, any -> true).forEach(target -> out.println(target.path("region").asText()
                             + " has not confirmed it yet for the segment " + name
                             + ", whose users may still get the same version" + check)),
                     () -> out.println("the confirmations for the segment " + name + " could not be read" + check));
         }
         out.flush();
+        return all;
     }
 
-    /** Like {@link #printLate} after an abort, also for regions outside the rollout that have yet to leave its version. */
-    void printLateToAbort(JsonNode rollout, PrintWriter out) throws InterruptedException {
+    /** Like {@link #afterRollback} after an abort, also for regions outside the rollout that have yet to leave its version. */
+    Withdrawal afterAbort(JsonNode rollout, PrintWriter out) throws InterruptedException {
         JsonNode version = rollout.path("version");
         List<JsonNode> begun = begun(rollout);
-        printLate(model + " " + version.asText(),
-                target -> begun.contains(target.path("region")) || leaves(target, version), out);
+        Withdrawal result = printLate(model + " " + version.asText(),
+                target -> begun.contains(target.path("region")) || leaves(target, version),
+                among(rollout.path("scope")).and(target -> target.path("stable").equals(version)), out);
         // a request for more regions that never began takes nothing back
         if (!begun.isEmpty() || !stableSomewhere(version)) {
             printAliases(version, out);
         }
+        return result;
     }
 
     /** The regions that took a step of the rollout; all of its regions if that cannot be read. */
@@ -149,21 +155,24 @@ final class RollbackNews {
     }
 
     /**
-     * Like {@link #printLate} after a stop, whose answer leaves out the regions that were told to stop before.
+     * Like {@link #afterRollback} after a stop, whose answer leaves out the regions that were told to stop before.
      *
      * @param asked empty for every region
      */
-    void printLateToStop(List<String> asked, PrintWriter out) throws InterruptedException {
-        printLate(model, target -> asked.isEmpty() || asked.contains(target.path("region").asText()), out);
+    Withdrawal afterStop(List<String> asked, PrintWriter out) throws InterruptedException {
+        return printLate(model, target -> asked.isEmpty() || asked.contains(target.path("region").asText()), _ -> false,
+                out);
     }
 
-    private void printLate(String what, Predicate<JsonNode> regions, PrintWriter out) throws InterruptedException {
+    /** @param keeps tells a target that keeps the version against the command's purpose */
+    private Withdrawal printLate(String what, Predicate<JsonNode> regions, Predicate<JsonNode> keeps, PrintWriter out)
+            throws InterruptedException {
         Optional<List<JsonNode>> targets = awaited(regions);
         if (targets.isEmpty()) {
             out.println("the regions' confirmations could not be read, so users may still get " + what
                     + ". To check: althing model show " + model);
             out.flush();
-            return;
+            return Withdrawal.UNCONFIRMED;
         }
         late(targets.get(), regions).forEach(target -> out.println(target.path("region").asText()
                 + " has not confirmed it yet"
@@ -191,6 +200,11 @@ final class RollbackNews {
                 all -> Views.silentAgents(all.json(), out),
                 () -> out.println("whether an agent is silent could not be read. To check: althing region list"));
         out.flush();
+        return targets.get().stream().anyMatch(keeps) ? Withdrawal.KEPT : confirmation(targets.get(), regions);
+    }
+
+    private static Withdrawal confirmation(List<JsonNode> targets, Predicate<JsonNode> regions) {
+        return late(targets, regions).findAny().isEmpty() ? Withdrawal.DONE : Withdrawal.UNCONFIRMED;
     }
 
     /** An abort returns to the version before, whatever is known of it by now. */

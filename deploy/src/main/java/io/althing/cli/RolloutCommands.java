@@ -50,8 +50,14 @@ final class RolloutCommands {
         @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region that is neither absent nor on hold)")
         private List<Region> regions = List.of();
 
-        @Option(names = "--reason", defaultValue = "", description = "recorded; a quarantined version needs one, and any reason overrides the quarantine")
+        @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log")
         private String reason = "";
+
+        @Option(names = "--urgent", description = "once it is approved, give all users the version at once, past steps, pauses, waves and windows; needs --reason")
+        private boolean urgent;
+
+        @Option(names = "--despite-quarantine", description = "even if the version is quarantined; needs --reason")
+        private boolean despiteQuarantine;
 
         /** The file, once it has been read; a pipe can be read only once. */
         private Optional<FileRollout> sent = Optional.empty();
@@ -60,7 +66,8 @@ final class RolloutCommands {
 
         /** Requests it; the rollout. */
         private JsonNode send(ClusterOptions cluster, ApiClient operator) {
-            if (file.isPresent() && model.isEmpty() && regions.isEmpty() && reason.isEmpty()) {
+            if (file.isPresent() && model.isEmpty() && regions.isEmpty() && reason.isEmpty() && !urgent
+                    && !despiteQuarantine) {
                 FileRollout named = FileRollout.read(file.get());
                 sent = Optional.of(named);
                 return named.startedInAnyLayout(operator).map(before -> repeated(cluster, named, operator, before))
@@ -72,6 +79,12 @@ final class RolloutCommands {
             ObjectNode body = JsonNodes.object().put("model", model.orElseThrow().value())
                     .put("version", version.get().value()).put("reason", reason);
             regions.forEach(region -> body.withArray("regions").add(region.value()));
+            if (urgent) {
+                body.put("urgent", true);
+            }
+            if (despiteQuarantine) {
+                body.put("despiteQuarantine", true);
+            }
             return operator.need(ApiRequest.post("/v1/rollouts", body).withKey(UUID.randomUUID().toString())).json();
         }
 
@@ -90,7 +103,7 @@ final class RolloutCommands {
 
         private JsonNode start(ClusterOptions cluster, FileRollout named, ApiClient operator) {
             Optional<String> quarantine = named.quarantine(operator);
-            if (quarantine.isPresent() && named.reasonIsUsed(operator)) {
+            if (quarantine.isPresent() && !named.overridesQuarantine(operator)) {
                 throw new UserError(ExitCode.REFUSED, named.path() + " " + named.heldBy(quarantine.get()));
             }
             List<String> stopped = named.stoppedSinceRegistration(operator);
@@ -232,14 +245,14 @@ final class RolloutCommands {
         return cluster.print(cluster.reader().need(ApiRequest.get(path)), Views::successRates);
     }
 
-    @Command(description = "Approve a rollout. Not for one's own requests.")
+    @Command(description = "Approve a rollout, or its full promotion. Not for one's own requests.")
     int approve(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--comment", defaultValue = "", description = "a word with it; kept in the audit log") String comment) {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
                 JsonNodes.object().put("meaning", "approve").put("comment", comment), Optional.empty());
     }
 
-    @Command(description = "Reject a rollout that waits for approval; this ends it.")
+    @Command(description = "Reject a rollout that waits for approval; this ends it. If only its full promotion waits, it goes on in its steps.")
     int reject(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--comment", required = true, description = "why; kept in the audit log") String comment) {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
@@ -298,23 +311,30 @@ final class RolloutCommands {
         return resumed;
     }
 
-    @Command(description = "Pass the pauses in which a rollout waits for a person, and, with a reason, closed windows.")
+    @Command(description = "Pass the pauses in which a rollout waits for a person, and, with a reason, closed windows. With --full, pass all steps.")
     int promote(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
-            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen) {
-        return act(cluster, cluster.client("operator"), rollout, "promote", JsonNodes.object().put("reason", reason),
-                seen);
+            @Option(names = "--revision", paramLabel = "N", description = REVISION) Optional<Long> seen,
+            @Option(names = "--full", description = "give all users the version at once, past steps, pauses, waves and windows; needs --reason, and the policies' approvals once more") boolean full,
+            @Option(names = "--despite-quarantine", description = "with --full: even if the version is quarantined") boolean despiteQuarantine) {
+        if (despiteQuarantine && !full) {
+            throw UserError.usage("--despite-quarantine goes with --full");
+        }
+        ObjectNode body = JsonNodes.object().put("reason", reason);
+        return act(cluster, cluster.client("operator"), rollout, "promote",
+                full ? body.put("full", true).put("despiteQuarantine", despiteQuarantine) : body, seen);
     }
 
-    @Command(description = "End a rollout and return to the version before; a region without one serves nothing.")
+    @Command(description = "End a rollout and return to the version before; a region without one serves nothing."
+            + Withdrawal.CODES)
     int abort(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason)
             throws InterruptedException {
         ApiClient client = cluster.client("operator").connectedFirst();
         JsonNode aborted = stop(client, rollout, "abort", reason);
-        int exit = cluster.print(aborted, Views::rolloutHead);
-        new RollbackNews(client, Views.text(aborted, "model")).printLateToAbort(aborted, cluster.toPerson());
-        return exit;
+        cluster.print(aborted, Views::rolloutHead);
+        return new RollbackNews(client, Views.text(aborted, "model")).afterAbort(aborted, cluster.toPerson())
+                .exitCode();
     }
 
     private static int act(ClusterOptions cluster, ApiClient client, RolloutId rollout, String verb, JsonNode body,

@@ -125,11 +125,10 @@ final class SegmentCommands {
         client.need(ApiRequest.delete(path(model) + "/" + name).ifMatch(segment.path("revision").asLong())
                 .withKey(UUID.randomUUID().toString()));
         String own = Views.text(segment, "servedBy");
-        int code = cluster.print(segment,
+        cluster.print(segment,
                 (json, out) -> out.println("deleted the segment " + name + "; " + model + " answers its users. "
                         + own + " is stopped and keeps its versions"));
-        new RollbackNews(client, own).printLateToStop(List.of(), cluster.toPerson());
-        return code;
+        return new RollbackNews(client, own).afterStop(List.of(), cluster.toPerson()).exitCode();
     }
 
     /** Like {@link Segment#mainModel}. */

@@ -9,6 +9,7 @@ import io.althing.registry.RegionAgents;
 import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
@@ -74,7 +75,14 @@ final class Views {
         if (!commit.isEmpty()) {
             out.println("requested by commit " + commit);
         }
-        if (text(rollout, "state").equals("awaiting-approval")) {
+        JsonNode urgency = rollout.path("urgency");
+        boolean awaited = urgency.isObject() && !urgency.path("granted").asBoolean()
+                && List.of("running", "paused", "monitoring").contains(text(rollout, "state"));
+        if (awaited || urgency.path("granted").asBoolean()) {
+            out.println("urgent: " + text(urgency, "requestedBy") + (awaited ? " asks" : " asked")
+                    + " that all users get the version at once (" + text(urgency, "reason") + ")");
+        }
+        if (awaited || text(rollout, "state").equals("awaiting-approval")) {
             out.println("somebody else approves it with `althing rollout approve " + text(rollout, "id") + "`");
         }
     }

@@ -21,6 +21,8 @@ public final class ExitCode {
     public static final int NOT_FOUND = 7;
     /** In place of {@link #REFUSED}, with detailed exit codes: the cluster's present state does not allow the request. */
     public static final int NOT_NOW = 8;
+    /** A rollback, abort or stop is decided, but a region has not confirmed it, so its users may still get the version. */
+    public static final int UNCONFIRMED = 9;
 
     private ExitCode() {}
 }

@@ -202,7 +202,7 @@ class ExitCodesTest {
     }
 
     @Test
-    void a_file_with_the_reason_of_an_earlier_rollout_does_not_start_a_quarantined_version() throws IOException {
+    void a_file_starts_a_quarantined_version_only_if_it_says_so_and_has_a_new_reason() throws IOException {
         String file = Files.writeString(dir.resolve("rollout.yaml"), "{apiVersion: althing.io/v1, kind: Rollout,"
                 + " metadata: {name: m}, spec: {model: m, version: v1, reason: better}}").toString();
         String rollouts = "GET /v1/rollouts?consistency=linearizable&model=m";
@@ -212,8 +212,11 @@ class ExitCodesTest {
                 .answer(rollouts, 200,
                         "{\"items\": [{\"version\": \"v1\", \"reason\": \"better\", \"requestedAt\": \"2027-01-04T10:00:00Z\"}]}");
         assertThat(run("rollout", "start", "-f", file)).isEqualTo(ExitCode.REFUSED);
-        assertThat(told.toString()).contains("give the file a new reason");
+        assertThat(told.toString()).contains("give the file `despiteQuarantine: true` and a new reason");
         us.answer(rollouts, 200, "{\"items\": [{\"version\": \"v1\", \"reason\": \"another\"}]}");
+        assertThat(run("rollout", "start", "-f", file)).isEqualTo(ExitCode.REFUSED);
+        Files.writeString(Path.of(file),
+                Files.readString(Path.of(file)).replace("better", "better, despiteQuarantine: true"));
         assertThat(run("rollout", "start", "-f", file)).isZero();
     }
 
@@ -378,7 +381,7 @@ class ExitCodesTest {
     @Test
     void a_stop_that_no_region_is_known_to_follow_says_so() {
         us.answer("POST /v1/models/m/stop", 200, "{\"regions\":[\"us-east\"]}");
-        assertThat(run("model", "stop", "m", "--reason", "harm")).isZero();
+        assertThat(run("model", "stop", "m", "--reason", "harm")).isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(told.toString()).contains("users may still get m");
     }
 

@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.althing.client.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -37,7 +38,8 @@ class ModelStopTest {
                 .concat(Stream.of("model", "stop", "m", "--reason=harm", "--token=secret", "--target=" + endpoints),
                         Stream.of(options))
                 .toArray(String[]::new);
-        assertThat(Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).execute(words)).isZero();
+        int code = Althing.commandLine(List.of(), words).setOut(new PrintWriter(said)).execute(words);
+        assertThat(code).isEqualTo(said.toString().contains("not confirmed") ? ExitCode.UNCONFIRMED : ExitCode.OK);
         return said.toString();
     }
 

@@ -244,7 +244,8 @@ class PolicyWatchTest extends PolicyWatchSetUp {
         assertThat(said).last().asString().contains("starts nothing", "wrong answers");
 
         us.answerOnce("POST /v1/rollouts", 409, busy);
-        Files.writeString(dir.resolve("digits.yaml"), ROLLOUT.formatted("v2", "a false alarm"));
+        Files.writeString(dir.resolve("digits.yaml"),
+                ROLLOUT.formatted("v2", "a false alarm, despiteQuarantine: true"));
         look(watch, 40);
         assertThat(said).as("a reason given after the rollback counts").last().asString().contains("started rollout");
     }

@@ -64,6 +64,7 @@ class ReasonsAgeTest {
                 spec:
                   model: digits
                   version: %s
+                  despiteQuarantine: true
                   reason: %s
                 """.formatted(version, reason));
         for (int i = 0; i < 8; i++) {

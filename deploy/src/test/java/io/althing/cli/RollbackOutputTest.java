@@ -21,7 +21,7 @@ class RollbackOutputTest extends AlthingSetUp {
                 "{\"version\":\"v2\",\"regions\":[\"us-east\"],\"remaining\":[\"eu-west\"],\"auditIndex\":7}");
         us.answer("GET /v1/models/digits/serving", 200,
                 "{\"items\":[{\"region\":\"eu-west\",\"confirmed\":false},{\"region\":\"us-east\",\"stable\":\"v1\",\"confirmed\":true}]}");
-        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
+        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.REFUSED);
         assertThat(out.toString()).contains("digits v2 rolled back in us-east; audit entry 7",
                 "eu-west still serves digits v2: it has served no other version that never failed",
                 "althing model stop digits --regions eu-west --reason TEXT",
@@ -32,9 +32,9 @@ class RollbackOutputTest extends AlthingSetUp {
     void a_rollback_says_so_if_it_cannot_read_the_confirmations() {
         us.answer("POST /v1/models/digits/rollback", 200, "{\"version\":\"v2\",\"regions\":[\"us-east\"]}");
         us.answerOnce("GET /v1/models/digits/serving", 500, "{}").answer("GET /v1/models/digits/serving", 401, "{}");
-        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
+        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(out.toString()).contains("confirmations could not be read, so users may still get digits v2");
-        assertThat(run("rollback", "digits", "--reason", "wrong", "-o", "json")).isEqualTo(ExitCode.OK);
+        assertThat(run("rollback", "digits", "--reason", "wrong", "-o", "json")).isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(err.toString()).contains("users may still get digits v2");
     }
 

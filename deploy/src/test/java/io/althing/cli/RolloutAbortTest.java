@@ -41,7 +41,10 @@ class RolloutAbortTest {
 
     private String run(String... command) {
         var said = new StringWriter();
-        assertThat(Cli.ask(endpoints, said, command)).isZero();
+        int code = Cli.ask(endpoints, said, command);
+        boolean late = said.toString().contains("has not confirmed it yet")
+                || said.toString().contains("confirmations could not be read");
+        assertThat(code).isEqualTo(late ? io.althing.client.ExitCode.UNCONFIRMED : 0);
         return said.toString();
     }
 

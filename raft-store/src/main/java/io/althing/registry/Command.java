@@ -208,14 +208,37 @@ public sealed interface Command {
      *
      * @param regions empty for every region
      * @param commit the commit that has the file which asks for it
+     * @param urgent true if all users are to get the version at once; never false
+     * @param despiteQuarantine true if the version may be a quarantined one; never false
      */
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
     record RequestRollout(RolloutId rollout, ModelName model, VersionId version, List<Region> regions,
-            @MaxSize(1000) String reason, Optional<GitCommit> commit) implements Command, OnModel, InRegions {
-        /** A request that comes from no committed file. */
+            @MaxSize(1000) String reason, Optional<GitCommit> commit, Optional<Boolean> urgent,
+            Optional<Boolean> despiteQuarantine) implements Command, OnModel, InRegions {
+        public RequestRollout {
+            urgent = urgent.filter(Boolean::booleanValue);
+            despiteQuarantine = despiteQuarantine.filter(Boolean::booleanValue);
+        }
+
+        /** An ordinary request. */
+        public RequestRollout(RolloutId rollout, ModelName model, VersionId version, List<Region> regions,
+                String reason, Optional<GitCommit> commit) {
+            this(rollout, model, version, regions, reason, commit, Optional.empty(), Optional.empty());
+        }
+
+        /** An ordinary request that comes from no committed file. */
         public RequestRollout(RolloutId rollout, ModelName model, VersionId version, List<Region> regions,
                 String reason) {
             this(rollout, model, version, regions, reason, Optional.empty());
+        }
+
+        public RequestRollout urgently() {
+            return new RequestRollout(rollout, model, version, regions, reason, commit, Optional.of(true),
+                    despiteQuarantine);
+        }
+
+        public RequestRollout evenIfQuarantined() {
+            return new RequestRollout(rollout, model, version, regions, reason, commit, urgent, Optional.of(true));
         }
     }
 
@@ -265,6 +288,11 @@ public sealed interface Command {
     /** A person passes the untimed pauses in which regions of the rollout wait. */
     @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD)
     record PromoteRollout(RolloutId rollout, @MaxSize(1000) String reason) implements Command, OnRollout {}
+
+    /** A person asks that all users get the version of a rollout under way at once. The policies' approvals are needed once more. */
+    @CommandRule(by = By.OPERATOR, effect = Effect.FORWARD, since = FeatureLevel.SAFE_DEFAULTS)
+    record PromoteFully(RolloutId rollout, @MaxSize(1000) String reason,
+            boolean despiteQuarantine) implements Command, OnRollout {}
 
     /** Stops an unfinished rollout and returns to stable. */
     @CommandRule(by = By.OPERATOR, effect = Effect.SAFE)

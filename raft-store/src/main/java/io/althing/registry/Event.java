@@ -145,14 +145,23 @@ public sealed interface Event {
      * @param requesters the people behind the request
      * @param approvalDeadline agreed time, milliseconds, by which it must be approved, if it needs that
      * @param commit the commit that has the file which asks for it
+     * @param despiteQuarantine why the version is quarantined, if the request overrides that
      */
     record RolloutRequested(RolloutId rollout, ModelName model, VersionId version, List<Sha256> artifacts,
             Rollout.Kind kind, long policySet, List<Region> scope, Rollout.State state, String salt, String requestedBy,
-            List<String> requesters, Optional<Long> approvalDeadline, String reason, Optional<GitCommit> commit)
+            List<String> requesters, Optional<Long> approvalDeadline, String reason, Optional<GitCommit> commit,
+            Optional<String> despiteQuarantine)
             implements
                 Event {}
 
     record RolloutApproved(RolloutId rollout, Rollout.Approval approval) implements Event {}
+
+    record UrgencyRequested(RolloutId rollout, Urgency urgency) implements Event {}
+
+    record UrgencyApproved(RolloutId rollout, Rollout.Approval approval) implements Event {}
+
+    /** @param granted false if an approver has rejected it, so that the rollout goes on in its steps */
+    record UrgencySettled(RolloutId rollout, boolean granted, String why) implements Event {}
 
     record RolloutMoved(RolloutId rollout, Rollout.State state, String why) implements Event {}
 

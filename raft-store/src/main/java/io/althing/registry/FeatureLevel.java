@@ -252,6 +252,10 @@ public final class FeatureLevel {
                 || (command instanceof CatalogCommand.PutWebhook put && put.subscription().sealed().isPresent())) {
             return SAFE_DEFAULTS;
         }
+        if (command instanceof Command.RequestRollout request
+                && (request.urgent().isPresent() || request.despiteQuarantine().isPresent())) {
+            return SAFE_DEFAULTS;
+        }
         if (command instanceof Command.DeleteAlias delete) {
             return delete.alias().level();
         }

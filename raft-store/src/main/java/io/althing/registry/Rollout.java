@@ -19,17 +19,37 @@ import java.util.stream.Stream;
  * @param rollbackVote the rollback vote that is open or decided it
  * @param why the reason of its present state, in words
  * @param commit the commit that has the file which asks for it
+ * @param urgency the request to give the version to all users at once
  * @param revision log index of the last change, including the steps of its regions and those that leave it while it runs
  */
 public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kind, long policySet, List<Region> scope,
         String salt, State state, String requestedBy, List<String> requesters, String reason, List<Approval> approvals,
         Optional<Long> approvalDeadline,
         Optional<RollbackVoteId> rollbackVote, String why, Instant requestedAt, Optional<GitCommit> commit,
-        long revision) {
+        Optional<Urgency> urgency, long revision) {
     public Rollout {
         scope = List.copyOf(scope);
         requesters = List.copyOf(requesters);
         approvals = List.copyOf(approvals);
+    }
+
+    /** A rollout that goes in its steps. */
+    public Rollout(RolloutId id, ModelName model, VersionId version, Kind kind, long policySet, List<Region> scope,
+            String salt, State state, String requestedBy, List<String> requesters, String reason,
+            List<Approval> approvals, Optional<Long> approvalDeadline, Optional<RollbackVoteId> rollbackVote,
+            String why, Instant requestedAt, Optional<GitCommit> commit, long revision) {
+        this(id, model, version, kind, policySet, scope, salt, state, requestedBy, requesters, reason, approvals,
+                approvalDeadline, rollbackVote, why, requestedAt, commit, Optional.empty(), revision);
+    }
+
+    /** Whether it gives the version to all users at once. */
+    public boolean urgent() {
+        return urgency.filter(Urgency::granted).isPresent();
+    }
+
+    /** The request for a full promotion that waits for approvals. */
+    public Optional<Urgency> urgencyAwaited() {
+        return urgency.filter(asked -> !asked.granted() && state.analysed());
     }
 
     /** Whether there is anything to compare the version with. */
@@ -105,7 +125,7 @@ public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kin
     public Rollout in(State next, String because, long index) {
         return new Rollout(id, model, version, kind, policySet, scope, salt, next, requestedBy, requesters, reason,
                 approvals, approvalDeadline, rollbackVote,
-                because, requestedAt, commit, index);
+                because, requestedAt, commit, urgency, index);
     }
 
     public Rollout approvedBy(Approval approval, long index) {
@@ -114,12 +134,17 @@ public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kin
         return new Rollout(id, model, version, kind, policySet, scope, salt, state, requestedBy, requesters, reason,
                 all,
                 approvalDeadline, rollbackVote, why,
-                requestedAt, commit, index);
+                requestedAt, commit, urgency, index);
+    }
+
+    public Rollout withUrgency(Optional<Urgency> next, long index) {
+        return new Rollout(id, model, version, kind, policySet, scope, salt, state, requestedBy, requesters, reason,
+                approvals, approvalDeadline, rollbackVote, why, requestedAt, commit, next, index);
     }
 
     public Rollout withRollbackVote(RollbackVoteId opened, long index) {
         return new Rollout(id, model, version, kind, policySet, scope, salt, state, requestedBy, requesters, reason,
                 approvals, approvalDeadline,
-                Optional.of(opened), why, requestedAt, commit, index);
+                Optional.of(opened), why, requestedAt, commit, urgency, index);
     }
 }

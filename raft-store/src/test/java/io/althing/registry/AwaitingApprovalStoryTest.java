@@ -16,8 +16,7 @@ class AwaitingApprovalStoryTest {
     }
 
     private static RolloutId asked(Town town, VersionId version) {
-        var id = new RolloutId(town.ulid());
-        town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, version, List.of(), "again"));
+        RolloutId id = town.requests(version);
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.AWAITING_APPROVAL);
         return id;
     }

@@ -232,11 +232,11 @@ class NamedWayBackStoryTest {
     }
 
     @Test
-    void a_region_that_the_version_leaves_in_steps_is_sent_to_none_that_it_never_served() {
+    void a_region_that_the_version_leaves_in_steps_is_sent_to_none_that_never_served() {
         leavingAp(V1);
         assertThat(town.refused(OPERATOR,
                 new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.of(V2), List.of(), "harm")).detail())
-                .contains("ap-south never served it");
+                .contains("v2 has in no region");
     }
 
     private void leavingAp(VersionId stable) {

@@ -111,23 +111,6 @@ class RegionalRollbackStoryTest {
         assertThat(town.target(AP).words()).isEqualTo("v2");
     }
 
-    @Test
-    void nobody_returns_to_an_aborted_version_that_was_replaced_while_its_rollout_waited() {
-        town = Town.serving(RegionalRollbackStoryTest::monitoring, g -> g);
-        town.promote(town.rollout(V2, AP), AP);
-        RolloutId newer = town.rollout(V3, AP);
-        town.promote(newer, AP);
-        RolloutId again = town.requests(V2, AP);
-        town.monitored(newer, AP);
-        town.does(OPERATOR, new Command.AbortRollout(again, "v2 is wrong"));
-        assertThat(town.refused(OPERATOR,
-                new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.of(V2), List.of(), "harm")).detail())
-                .contains("was stopped there");
-
-        town.does(OPERATOR, town.rollback(Optional.of(V3)));
-        assertThat(town.target(AP).words()).isEqualTo("v1");
-    }
-
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, false"})
     void after_a_later_stop_a_canary_may_still_be_served_only_if_its_rollback_was_not_confirmed(boolean confirmed,

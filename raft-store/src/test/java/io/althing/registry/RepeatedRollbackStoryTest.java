@@ -32,14 +32,15 @@ class RepeatedRollbackStoryTest {
         rolledBackButInEu();
         town.confirmAll();
         assertThat(again()).isEqualTo("eu-west served no other version of digits that never failed. "
-                + "To serve nothing: althing model stop digits --regions eu-west --reason TEXT");
+                + "To serve nothing: althing model stop digits --regions eu-west --reason TEXT. v1 has served well in "
+                + "ap-south, eu-west, us-east; to serve it: althing rollback digits v2 --regions eu-west --to v1 --reason TEXT");
     }
 
     @Test
     void a_region_without_a_way_back_hides_none_that_has_not_confirmed() {
         rolledBackButInEu();
         town.confirm(US);
-        assertThat(again()).endsWith("Not confirmed yet by ap-south");
+        assertThat(again()).contains("Not confirmed yet by ap-south. ");
     }
 
     @Test

@@ -80,7 +80,7 @@ class RollbackStoryTest {
         assertThat(town.refused(Town.agent(Town.AP), new Command.ReportActual(Town.DIGITS, Town.AP, lie,
                 "", Town.signed(Town.AP))).detail())
                 .contains("ap-south is to serve v1");
-        assertThat(refused(to(Town.V3))).contains("never served it");
+        assertThat(refused(to(Town.V3))).contains("v3 has in no region");
         assertThat(refused(town.rollback(LATEST))).contains("no region has served another version");
     }
 
@@ -118,7 +118,7 @@ class RollbackStoryTest {
         town.confirmAll();
         town.live(Town.V3);
         assertThat(refused(to(Town.V2))).contains("digits v2 failed",
-                "a new rollout with a reason and approvals: althing rollout start digits v2 --reason TEXT");
+                "a new rollout with a reason and approvals: althing rollout start digits v2 --despite-quarantine --reason TEXT");
         town.does(Town.OPERATOR, to(Town.V1));
         Town.REGIONS.forEach(r -> serves(r, Town.V1));
     }
@@ -130,7 +130,8 @@ class RollbackStoryTest {
         town.confirmAll();
         var again = new RolloutId(town.ulid());
         town.does(Town.OPERATOR,
-                new Command.RequestRollout(again, Town.DIGITS, Town.V2, List.of(), "the labels were wrong"));
+                new Command.RequestRollout(again, Town.DIGITS, Town.V2, List.of(), "the labels were wrong")
+                        .evenIfQuarantined());
         town.doesAt(Town.APPROVER, town.rollout(again).revision(),
                 new Command.ApproveRollout(again, Command.ApprovalMeaning.APPROVE, ""));
         town.promote(again, Town.AP);

@@ -143,7 +143,7 @@ class SegmentStoryTest {
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         assertThat(pro.targets()).containsOnly("v1");
         assertThat(other.targets()).containsOnly("v3");
-        assertThat(refusal(other.request(V2))).contains("has the files of digits v2, which is quarantined");
+        assertThat(refusal(other.request(V2))).contains("is quarantined (with digits v2, whose files it has");
         assertThat(refusal(town.rollback(Optional.of(V2)))).contains("already rolled back");
     }
 

@@ -200,10 +200,13 @@ public final class Town {
         }
     }
 
-    /** Requests a rollout of the version, everywhere unless regions are named. */
+    /** Requests a rollout of the version, everywhere unless regions are named, and despite a quarantine. */
     public RolloutId requests(VersionId version, Region... regions) {
         var id = new RolloutId(ulid());
-        does(OPERATOR, new Command.RequestRollout(id, DIGITS, version, List.of(regions), "better"));
+        var request = new Command.RequestRollout(id, DIGITS, version, List.of(regions), "better");
+        boolean again = FeatureLevel.agreed(state) >= FeatureLevel.SAFE_DEFAULTS
+                && stored(version).quarantine().isPresent();
+        does(OPERATOR, again ? request.evenIfQuarantined() : request);
         return id;
     }
 

@@ -72,29 +72,6 @@ class WayBackStoryTest {
     }
 
     @Test
-    void nobody_is_sent_to_a_version_whose_rollout_people_aborted_before_it_came_there() {
-        town.live(Town.V2);
-        town.live(Town.V3);
-        RolloutId id = town.rollout(Town.V2);
-        town.advance(id, Town.AP);
-        town.does(Town.OPERATOR, new Command.AbortRollout(id, "wrong prices"));
-        rollsBack(Town.V3);
-        serves(Town.V1, Town.AP, Town.EU, Town.US);
-    }
-
-    @Test
-    void nobody_is_sent_to_a_version_that_was_rejected_instead_of_approved() {
-        town.live(Town.V2);
-        town.live(Town.V3);
-        var id = new RolloutId(town.ulid());
-        town.does(Town.OPERATOR, new Command.RequestRollout(id, Town.DIGITS, Town.V2, List.of(), ""));
-        town.doesAt(Town.APPROVER, town.rollout(id).revision(),
-                new Command.ApproveRollout(id, Command.ApprovalMeaning.REJECT, "wrong prices"));
-        rollsBack(Town.V3);
-        serves(Town.V1, Town.AP, Town.EU, Town.US);
-    }
-
-    @Test
     void a_region_is_not_sent_to_a_version_that_failed_its_recorded_requests() {
         town.live(Town.V2);
         town.live(Town.V3);

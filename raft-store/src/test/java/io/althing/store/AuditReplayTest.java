@@ -29,6 +29,7 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.UrgentStoryTest;
 import io.althing.registry.UnfreezeRollouts;
 import io.althing.registry.Vote;
 import io.althing.registry.Window;
@@ -210,7 +211,7 @@ class AuditReplayTest {
 
     /** Stories in which every command is accepted at least once. */
     static List<Town> stories() {
-        return List.of(aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
+        return List.of(UrgentStoryTest.told(), aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
                 policiesRefusedAndPausesPassed(), aVersionThatCannotBeLoadedAndOneThatFailedAndServesAgain(),
                 aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo(), aRestore(),
                 aFreezeAndTwoAnswers(), LineageStoryTest.told(), CatalogStory.told(), SegmentStory.told());

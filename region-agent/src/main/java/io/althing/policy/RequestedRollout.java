@@ -10,8 +10,10 @@ import java.util.List;
  *
  * @param name of the file's {@code metadata}
  * @param regions sorted; empty for every region
+ * @param despiteQuarantine whether the version may be a quarantined one; this alone makes it no other request
  */
-public record RequestedRollout(String name, ModelName model, VersionId version, List<Region> regions, String reason) {
+public record RequestedRollout(String name, ModelName model, VersionId version, List<Region> regions, String reason,
+        boolean despiteQuarantine) {
     /** Sorts the regions. */
     public RequestedRollout {
         regions = regions.stream().sorted().distinct().toList();
@@ -20,19 +22,20 @@ public record RequestedRollout(String name, ModelName model, VersionId version, 
     static RequestedRollout read(Fields file) {
         Fields spec = file.at("spec");
         return new RequestedRollout(file.text("metadata.name"), new ModelName(spec.text("model")),
-                new VersionId(spec.text("version")), spec.regions("regions"), spec.text("reason"));
+                new VersionId(spec.text("version")), spec.regions("regions"), spec.text("reason"),
+                spec.flag("despiteQuarantine"));
     }
 
     public RequestedRollout because(String other) {
-        return new RequestedRollout(name, model, version, regions, other);
+        return new RequestedRollout(name, model, version, regions, other, despiteQuarantine);
     }
 
     /** What it asks for, whatever the file is called and however its reason is broken into lines. */
     public RequestedRollout gist() {
-        return new RequestedRollout("", model, version, regions, reason.replaceAll("(?U)\\s+", " ").strip());
+        return new RequestedRollout("", model, version, regions, reason.replaceAll("(?U)\\s+", " ").strip(), false);
     }
 
-    /** All that the file says, on a line each: the same however it was written, and another as soon as it asks for something else. */
+    /** What the file asks for, on a line each: the same however it was written, and another as soon as it asks for something else. */
     public String text() {
         return String.join("\n", name, model.value(), version.value(), regions.toString(), reason);
     }

@@ -179,16 +179,18 @@ final class FuzzStory {
         }
         boolean monitored = latest.filter(r -> r.state() == Rollout.State.MONITORING).isPresent();
         if (latest.isEmpty() || latest.get().state().ended() || dice.chance(monitored ? 0.1 : 0.02)) {
-            return people(
+            return people(Papers.minded(
                     new Command.RequestRollout(new RolloutId(id('R')), model, name(dice.below(versions)),
                             dice.chance(0.2) ? List.of(dice.pick(Callers.REGIONS)) : List.of(),
-                            dice.chance(0.5) ? "once more" : ""));
+                            dice.chance(0.5) ? "once more" : ""),
+                    state, dice));
         }
         Rollout rollout = latest.get();
         if (dice.chance(rollout.state() == Rollout.State.PAUSED ? 0.2 : 0.05)) {
             return Optional.of(new Ask(dice.pick(Callers.PEOPLE), Optional.of(rollout.revision()), person(rollout)));
         }
-        if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
+        if (rollout.state() == Rollout.State.AWAITING_APPROVAL
+                || (rollout.urgencyAwaited().isPresent() && dice.chance(0.3))) {
             if (busy && !dice.chance(0.03)) {
                 return Optional.of(tick());
             }
@@ -202,7 +204,8 @@ final class FuzzStory {
     }
 
     private Command person(Rollout rollout) {
-        return switch (dice.below(4)) {
+        return switch (dice.below(5)) {
+            case 4 -> new Command.PromoteFully(rollout.id(), "a fix", dice.chance(0.5));
             case 0 -> new Command.PauseRollout(rollout.id(), "wait");
             case 1 -> new Command.AbortRollout(rollout.id(), "enough");
             case 2 -> new Command.PromoteRollout(rollout.id(), "well");

@@ -1,8 +1,11 @@
 package io.althing.chaos.fuzz;
 
+import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
+import io.althing.registry.Boundary;
 import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicy;
 import io.althing.registry.IoSchema;
@@ -13,6 +16,7 @@ import io.althing.registry.NodeId;
 import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionPolicy;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Signature;
 import io.althing.registry.VersionId;
 import io.althing.registry.evidence.ComponentWealth;
@@ -21,11 +25,16 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The longer things that commands carry, as callers of good will write them. */
 final class Papers {
     static final Signature UNSIGNED = new Signature("");
+    static final MetricRule LATENCY = new MetricRule("latency_p95", MetricRule.Kind.QUANTILE,
+            Optional.of(new BigDecimal("0.95")), MetricRule.Bad.INCREASE,
+            Optional.of(new Boundary.Ratio(new BigDecimal("1.2"))), Optional.empty(), Optional.empty(), BigDecimal.ONE,
+            Optional.empty(), MetricRule.Mode.MINOR);
 
     private Papers() {}
 
@@ -57,6 +66,23 @@ final class Papers {
     /** The administrators' file. */
     static Command global(GlobalPolicy policy) {
         return new Command.ProposeGlobalPolicy(policy, text(policy));
+    }
+
+    /** The request as somebody makes it who knows of quarantines, mostly, and who is now and then in a hurry. */
+    static Command.RequestRollout minded(Command.RequestRollout request, RegistryState state, Dice haste) {
+        if (FeatureLevel.agreed(state) < FeatureLevel.SAFE_DEFAULTS) {
+            return request;
+        }
+        Command.RequestRollout meant = haste.chance(0.85) ? request.evenIfQuarantined() : request;
+        return haste.chance(0.1) ? meant.urgently() : meant;
+    }
+
+    /** Like {@link #evidence}, on {@link #LATENCY} alone. */
+    static RegionEvidence slowness(long check, double nats) {
+        RegionEvidence.Metric like = evidence(check, nats, 1).metrics().getFirst();
+        return new RegionEvidence(check, LogWealth.of(nats), LogWealth.ONE, List.of(new RegionEvidence.Metric(
+                LATENCY.name(), LATENCY.kind(), "ratio 1.2", like.share(), like.components(), like.canary(),
+                like.stable())));
     }
 
     /**

@@ -269,10 +269,13 @@ final class WeeksAgents {
     }
 
     private Command failed(RegionRollout part) {
+        double nats = dice.between(47, 60) / 10.0;
+        boolean slow = dice.of("slow " + made).chance(0.3);
         return new Command.OpenRollbackVote(
                 new RollbackVoteId(String.format(Locale.ROOT, "01JZZZZZZZZZZZZZB%09d", made++)), part.rollout(),
-                part.region(), Papers.evidence(part.lastCheck() + 1, dice.between(47, 60) / 10.0, 1),
-                "accuracy fell", dice.chance(0.4), Papers.text("[" + made + "]"),
+                part.region(),
+                slow ? Papers.slowness(part.lastCheck() + 1, nats) : Papers.evidence(part.lastCheck() + 1, nats, 1),
+                slow ? "it is slower" : "accuracy fell", dice.chance(0.4), Papers.text("[" + made + "]"),
                 new JournalRef("journal", made), Papers.UNSIGNED);
     }
 

@@ -40,6 +40,7 @@ final class WeeksPeople {
     private final Theme theme;
     private final Dice names;
     private final Dice calendar;
+    private final Dice haste;
     private final double busy;
     private final List<ModelName> models;
     private final WeeksPolicies policies;
@@ -50,6 +51,7 @@ final class WeeksPeople {
         this.dice = dice;
         this.names = dice.of("names");
         this.calendar = dice.of("calendar");
+        this.haste = dice.of("haste");
         this.busy = dice.pick(List.of(0.05, 0.15, 0.3));
         this.policies = new WeeksPolicies(dice.of("policies"), theme);
         var first = new ModelName(dice.chance(0.1) ? "a".repeat(60) : "model-0");
@@ -207,6 +209,13 @@ final class WeeksPeople {
         if (luck < 24 && !rollout.state().ended()) {
             return new Command.AbortRollout(rollout.id(), "enough");
         }
+        if (rollout.urgencyAwaited().isPresent()) {
+            return approval(rollout, luck < 90 ? Command.ApprovalMeaning.APPROVE : Command.ApprovalMeaning.REJECT);
+        }
+        if (rollout.state().analysed() && FeatureLevel.agreed(state) >= FeatureLevel.SAFE_DEFAULTS
+                && haste.chance(0.08)) {
+            return new Command.PromoteFully(rollout.id(), haste.chance(0.9) ? "a fix" : "", haste.chance(0.5));
+        }
         return switch (rollout.state()) {
             case AWAITING_APPROVAL -> approval(rollout,
                     luck < 95 ? Command.ApprovalMeaning.APPROVE : Command.ApprovalMeaning.REJECT);
@@ -236,8 +245,9 @@ final class WeeksPeople {
     private Command request(RegistryState state, ModelName model) {
         List<ModelVersion> versions = state.all(Table.VERSIONS, model + "/");
         VersionId version = dice.chance(0.6) ? versions.getLast().version() : any(state, model);
-        return new Command.RequestRollout(id(), model, version, some(),
-                dice.chance(0.7) ? "once more" : "");
+        return Papers.minded(
+                new Command.RequestRollout(id(), model, version, some(), dice.chance(0.7) ? "once more" : ""),
+                state, haste);
     }
 
     private Command back(RegistryState state, ModelName model, Rollout rollout) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** {@link DrawnPolicies} with what is in people's files besides: retention, bounds for others, rules for some models, long pauses, time zones. */
 final class WeeksPolicies {
@@ -21,11 +22,13 @@ final class WeeksPolicies {
     private static final List<String> ZONES = List.of("UTC", "Europe/Dublin", "Europe/Berlin", "Asia/Kolkata");
 
     private final Dice dice;
+    private final Dice haste;
     private final Theme theme;
 
     WeeksPolicies(Dice dice, Theme theme) {
         this.theme = theme;
         this.dice = dice;
+        this.haste = dice.of("haste");
     }
 
     GlobalPolicy global() {
@@ -65,6 +68,11 @@ final class WeeksPolicies {
                 dice.chance(0.4) ? List.of(5_000, 2_500, 0) : List.of()));
         policy = Tampering.with(policy, "analysis",
                 Tampering.with(policy.analysis(), "intervalMillis", dice.pick(List.of(500L, 4_000L))));
+        policy = Tampering.with(policy, "analysis", Tampering.with(policy.analysis(), "metrics",
+                Stream.concat(policy.analysis().metrics().stream().filter(m -> !m.name().equals(Papers.LATENCY.name())),
+                        Stream.of(Papers.LATENCY)).toList()));
+        policy = policy
+                .with(new RegionPolicy.Safeguards(policy.probation().toMillis(), policy.onAlarm(), haste.chance(0.85)));
         policy = Tampering.with(policy, "gates", Tampering.with(policy.gates(), "windows", windows()));
         if (theme == Theme.REGIONS && policy.region().equals(Callers.REGIONS.getLast()) && dice.chance(0.6)) {
             policy = Tampering.with(policy, "gates",

@@ -44,7 +44,7 @@ final class EvidenceForEverybody implements Promise {
         });
         moment.each(Event.RegionAdvanced.class, e -> moment.past().part(e.rollout(), e.region())
                 .filter(p -> p.phase() == RegionRollout.Phase.CANARY && e.phase() != RegionRollout.Phase.CANARY)
-                .filter(p -> !proven.contains(Table.key(e.rollout(), e.region())))
+                .filter(p -> !proven.contains(Table.key(e.rollout(), e.region())) && !moment.urgent(e.rollout()))
                 .filter(p -> judged(policy(moment, e.rollout(), p)))
                 .ifPresent(p -> wrong.accept(e.region()
                         + " gives a version to everybody, and nothing said that harm is within promoteWithin")));

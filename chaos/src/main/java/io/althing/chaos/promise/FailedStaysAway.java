@@ -36,6 +36,8 @@ final class FailedStaysAway implements Promise {
             moment.each(Event.RolloutMoved.class, e -> moment.state().get(Table.ROLLOUTS, e.rollout().value())
                     .ifPresent(r -> failed.remove(Table.key(r.model(), r.version()))));
         }
+        moment.each(Event.UrgencyRequested.class, e -> moment.state().get(Table.ROLLOUTS, e.rollout().value())
+                .ifPresent(r -> failed.remove(Table.key(r.model(), r.version()))));
         moment.each(Event.VersionCleared.class, e -> failed.remove(Table.key(e.model(), e.version())));
         moment.each(Event.VersionQuarantined.class, e -> {
             now.add(Table.key(e.model(), e.version()));

@@ -27,7 +27,7 @@ final class LockstepHolds implements Promise {
         moment.eachStep(e -> moment.state().get(Table.ROLLOUTS, e.rollout().value()).ifPresent(rollout -> {
             GlobalPolicy global = Policies.global(moment.state(), rollout.policySet());
             int had = before.getOrDefault(Table.key(e.rollout(), e.region()), 0);
-            if (global.barrier() == GlobalPolicy.Barrier.LOCKSTEP && rollout.state().active()) {
+            if (global.barrier() == GlobalPolicy.Barrier.LOCKSTEP && rollout.state().active() && !rollout.urgent()) {
                 behind(moment, rollout, wave(global, e.region()), had)
                         .forEach(other -> wrong.accept(e.region() + " left " + had / 100 + " % while " + other
                                 + " had less"));

@@ -5,6 +5,8 @@ import io.althing.registry.Clock;
 import io.althing.registry.Command;
 import io.althing.registry.Event;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import java.time.Instant;
 import java.util.List;
@@ -49,6 +51,11 @@ public record Moment(long index, Instant at, String action, Actor actor, Optiona
                 .flatMap(rollout -> past.target(rollout.model(), step.region())
                         .filter(t -> t.canary().isEmpty() && t.stable().equals(Optional.of(rollout.version()))))
                 .isEmpty();
+    }
+
+    /** Whether the rollout is to give its version to all users at once; {@link UrgencyIsGranted} checks that it may. */
+    public boolean urgent(RolloutId rollout) {
+        return state.get(Table.ROLLOUTS, rollout.value()).filter(Rollout::urgent).isPresent();
     }
 
     /** Agreed time, milliseconds. */

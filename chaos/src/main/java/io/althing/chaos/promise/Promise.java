@@ -22,7 +22,7 @@ public interface Promise {
                 new VotesAreCounted(), new NobodyDecidesAlone(), new OthersApprove(), new NothingWaitsForNobody(),
                 new RolledBackServesNobody(), new NoStepWhileHalted(), new PoliciesNeedVotes(),
                 new TriedBeforeTraffic(), new WindowsHold(), new FreezesHold(), new LockstepHolds(),
-                new SomebodyIsAwaited(), new NeededVersionsStay());
+                new SomebodyIsAwaited(), new NeededVersionsStay(), new UrgencyIsGranted(), new QuarantineIsNamed());
     }
 
     /** Those of {@link #always}, and those that need every command and tick of a log in which nobody tampers with commands. */
@@ -42,7 +42,8 @@ public interface Promise {
         return Stream.concat(untampered().stream(),
                 Stream.of(new AnsweredRollbackHolds(regions), new StoppedStaysAway(regions), new StableUsersStay(),
                         new LimitsHold(regions), new PolicyFits(), new WindowsCloseAgain(), new OneVoiceForAService(),
-                        new SilenceEnds(tickMillis), new LocalRollbacksCount(), new FurtherBack()))
+                        new SilenceEnds(tickMillis), new LocalRollbacksCount(), new FurtherBack(),
+                        new WellServedStays()))
                 .toList();
     }
 }

@@ -2,6 +2,7 @@ package io.althing.chaos.promise;
 
 import io.althing.registry.Command;
 import io.althing.registry.Event;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
@@ -10,9 +11,11 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +24,8 @@ import java.util.function.Consumer;
  */
 final class StoppedStaysAway implements Promise {
     private final Map<String, String> stopped = new HashMap<>();
+    /** The parts of rollouts whose version was a rollback target before; {@link FailedStaysAway} holds for those. */
+    private final Set<String> servedBefore = new HashSet<>();
     private final List<Region> allRegions;
 
     StoppedStaysAway(List<Region> allRegions) {
@@ -36,6 +41,10 @@ final class StoppedStaysAway implements Promise {
     public void after(Moment moment, Consumer<String> wrong) {
         moment.each(Event.RolloutRequested.class, e -> e.scope()
                 .forEach(region -> stopped.remove(Table.key(e.model(), region, e.version()))));
+        moment.each(Event.RegionAdvanced.class, e -> moment.state().get(Table.ROLLOUTS, e.rollout().value())
+                .filter(_ -> FeatureLevel.agreed(moment.state()) >= FeatureLevel.SAFE_DEFAULTS)
+                .flatMap(r -> moment.state().get(Table.SERVED, Table.key(r.model(), e.region(), r.version())))
+                .filter(row -> !row.retired()).ifPresent(_ -> servedBefore.add(Table.key(e.rollout(), e.region()))));
         moment.each(Event.VersionCleared.class, e -> allRegions
                 .forEach(region -> stopped.remove(Table.key(e.model(), region, e.version()))));
         boolean alone = moment.command().filter(c -> c instanceof Command.ReportFinding
@@ -69,7 +78,8 @@ final class StoppedStaysAway implements Promise {
             boolean everybody = moment.state().get(Table.TARGETS, Table.key(model, e.region()))
                     .flatMap(ServingTarget::stable).equals(Optional.of(version));
             boolean brought = !another && !everybody && !part.get().previous().equals(Optional.of(version))
-                    && part.get().serves();
+                    && part.get().serves()
+                    && !servedBefore.contains(Table.key(e.rollout(), e.region()));
             if (brought) {
                 stopped.put(Table.key(model, e.region(), version), e.why());
             }

@@ -29,7 +29,7 @@ final class TriedBeforeTraffic implements Promise {
                     .flatMap(rollout -> moment.state().get(Table.REGION_ROLLOUTS, key)
                             .flatMap(part -> RolloutPolicies.of(moment.state(), rollout, part).validation()))
                     .isPresent();
-            if (wanted && !valid.contains(key)) {
+            if (wanted && !valid.contains(key) && moment.movesUsers(e)) {
                 wrong.accept(e.region() + " gives a version traffic that it has not tried");
             }
         });

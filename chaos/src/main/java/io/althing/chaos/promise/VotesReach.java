@@ -42,7 +42,10 @@ final class VotesReach implements Promise {
         List<Vote> votes = moment.state().all(Table.VOTES, vote.id() + "/");
         boolean late = moment.command().filter(Command.Tick.class::isInstance).isPresent();
         if (global.rollbackVote().abortScope() == GlobalPolicy.AbortScope.FLEET
-                && !moment.has(Event.VersionQuarantined.class)) {
+                && !moment.has(Event.VersionQuarantined.class)
+                && !(WellServedStays.aboutSpeed(moment, vote.id()) && moment.state()
+                        .all(Table.SERVED, rollout.model() + "/").stream()
+                        .anyMatch(row -> row.version().equals(rollout.version()) && !row.retired()))) {
             wrong.accept("a vote failed " + rollout.version() + " everywhere, and it is not quarantined");
         }
         for (RegionRollout part : RolloutPolicies.parts(moment.state(), rollout)) {

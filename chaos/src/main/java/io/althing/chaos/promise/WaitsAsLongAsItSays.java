@@ -91,7 +91,7 @@ final class WaitsAsLongAsItSays implements Promise {
     }
 
     private void baked(Moment moment, Event.RegionAdvanced e, Consumer<String> wrong) {
-        moment.past().rollout(e.rollout()).ifPresent(rollout -> {
+        moment.past().rollout(e.rollout()).filter(r -> !moment.urgent(r.id())).ifPresent(rollout -> {
             long bake = Policies.global(moment.state(), rollout.policySet()).bakeMillis();
             boolean first = moment.past().part(e.rollout(), e.region())
                     .filter(p -> p.phase() == RegionRollout.Phase.WAITING && waits(moment, rollout, p)).isPresent();

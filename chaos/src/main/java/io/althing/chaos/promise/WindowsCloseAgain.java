@@ -33,7 +33,8 @@ final class WindowsCloseAgain implements Promise {
                             .map(part -> RolloutPolicies.of(moment.state(), rollout, part)))
                     .map(RegionPolicy::gates).map(RegionPolicy.Gates::windows).orElseGet(List::of);
             Optional<Instant> said = Optional.ofNullable(let.remove(key));
-            if (!windows.isEmpty() && moment.movesUsers(e) && closed(windows, moment.at())
+            if (!windows.isEmpty() && !moment.urgent(e.rollout()) && moment.movesUsers(e)
+                    && closed(windows, moment.at())
                     && said.filter(at -> closedSince(windows, at, moment.at())).isEmpty()) {
                 wrong.accept(e.region() + " took a step in a closed window" + (said.isPresent()
                         ? "; a person had said so of an earlier one"

@@ -29,7 +29,7 @@ final class WindowsHold implements Promise {
                             .map(part -> RolloutPolicies.of(moment.state(), rollout, part)))
                     .flatMap(policy -> Windows.closed(policy.gates().windows(), moment.at())).isPresent();
             boolean passed = Optional.ofNullable(let.remove(key)).filter(moment.at()::isBefore).isPresent();
-            if (!passed && closed && moment.movesUsers(e)) {
+            if (!passed && !moment.urgent(e.rollout()) && closed && moment.movesUsers(e)) {
                 wrong.accept(e.region() + " took a step in a closed window");
             }
         });

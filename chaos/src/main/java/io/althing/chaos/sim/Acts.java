@@ -9,6 +9,7 @@ import io.althing.registry.Actor;
 import io.althing.registry.Artifact;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
+import io.althing.registry.FeatureLevel;
 import io.althing.registry.Genesis;
 import io.althing.registry.IoSchema;
 import io.althing.registry.Lineage;
@@ -165,8 +166,11 @@ final class Acts {
 
         private void rollout(VersionId version, String reason, boolean twice) {
             var id = new RolloutId("01JAAAAAAAAAAAAAAAAAAAA" + String.format(Locale.ROOT, "%03d", rollouts++));
-            var wish = Wish.of(SimPeople.OLGA,
-                    new Command.RequestRollout(id, SimPeople.MODEL, version, List.of(), reason));
+            var request = new Command.RequestRollout(id, SimPeople.MODEL, version, List.of(), reason);
+            boolean named = !reason.isEmpty()
+                    && cluster.read(FeatureLevel::agreed).filter(level -> level >= FeatureLevel.SAFE_DEFAULTS)
+                            .isPresent();
+            var wish = Wish.of(SimPeople.OLGA, named ? request.evenIfQuarantined() : request);
             if (twice) {
                 people().askTwice(wish);
             } else {

@@ -12,6 +12,7 @@ import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.Urgency;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -40,15 +41,33 @@ public final class Approvals {
                 .map(part -> ModelPolicies.of(state, rollout, part).gates()).toList();
     }
 
+    /** Those for the full promotion while the rollout awaits one: whoever approved the rollout approved its steps. */
+    private static List<Rollout.Approval> given(Rollout rollout) {
+        return rollout.urgencyAwaited().map(Urgency::approvals).orElse(rollout.approvals());
+    }
+
+    private static List<String> requesters(Rollout rollout) {
+        return rollout.urgencyAwaited().map(Urgency::requesters).orElse(rollout.requesters());
+    }
+
+    /** The people who have asked for what the rollout awaits, or have approved that. */
+    public static Stream<String> involved(Rollout rollout) {
+        return Stream.concat(requesters(rollout).stream(), given(rollout).stream().flatMap(a -> a.people().stream()));
+    }
+
+    static boolean enough(RegistryState state, Rollout rollout) {
+        return missing(state, rollout).values().stream().allMatch(more -> more <= 0);
+    }
+
     /** How many approvals are missing, by whose they must be. Where one region wants admins, their word counts for the others, too. */
     private static SortedMap<Actor.Role, Integer> missing(RegistryState state, Rollout rollout) {
         List<RegionPolicy.Gates> gates = gates(state, rollout);
-        int more = needed(gates) - rollout.approvals().size();
+        int more = needed(gates) - given(rollout).size();
         if (FeatureLevel.agreed(state) < FeatureLevel.RULES) {
             return new TreeMap<>(Map.of(role(gates), more));
         }
         int admins = needed(gates.stream().filter(g -> g.approverRole() == Actor.Role.ADMIN).toList())
-                - (int) rollout.approvals().stream().filter(a -> a.role().isEmpty()).count();
+                - (int) given(rollout).stream().filter(a -> a.role().isEmpty()).count();
         var missing = new TreeMap<>(
                 Map.of(Actor.Role.ADMIN, Math.max(0, admins), Actor.Role.APPROVER, more - Math.max(0, admins)));
         missing.values().removeIf(count -> count <= 0);
@@ -77,7 +96,7 @@ public final class Approvals {
     /** How many approvals are missing, of whom, and how long they may take. */
     static String waiting(RegistryState state, Rollout rollout, long agreedMillis) {
         return "waits for " + words(awaited(state, rollout)) + " other than "
-                + String.join(", ", rollout.requesters())
+                + String.join(", ", requesters(rollout))
                 + left(rollout, agreedMillis).map(Approvals::inMinutes).orElse("")
                 + ": althing rollout approve " + rollout.id();
     }
@@ -92,7 +111,8 @@ public final class Approvals {
     }
 
     private static Optional<Duration> left(Rollout rollout, long agreedMillis) {
-        return rollout.approvalDeadline().map(due -> Duration.ofMillis(Math.max(0, due - agreedMillis)));
+        return rollout.approvalDeadline().filter(_ -> rollout.urgencyAwaited().isEmpty())
+                .map(due -> Duration.ofMillis(Math.max(0, due - agreedMillis)));
     }
 
     private static String inMinutes(Duration left) {
@@ -109,12 +129,15 @@ public final class Approvals {
         if (stale.isPresent()) {
             return stale.get();
         }
+        if (rollout.urgencyAwaited().isPresent()) {
+            return UrgentRollouts.answered(context, command, rollout);
+        }
         if (rollout.state() != Rollout.State.AWAITING_APPROVAL) {
             return DecisionContext.notNow("not-awaiting-approval",
                     "rollout " + rollout.id() + " is " + rollout.state());
         }
         return switch (command.meaning()) {
-            case APPROVE -> approved(context, command, rollout);
+            case APPROVE -> unfitApprover(context, rollout).orElseGet(() -> approved(context, command, rollout));
             case REJECT -> rejected(context, command, rollout);
         };
     }
@@ -132,46 +155,54 @@ public final class Approvals {
                 .distinct().toList();
     }
 
-    private static Outcome approved(DecisionContext context, Command.ApproveRollout command, Rollout rollout) {
+    /** Why the caller's yes does not count. */
+    static Optional<Outcome> unfitApprover(DecisionContext context, Rollout rollout) {
         String who = context.actor().id();
-        List<String> people = context.actor().people();
-        Actor.Role strictest = role(gates(context.state(), rollout));
         List<Actor.Role> wanted = wanted(context.state(), rollout);
         if (wanted.stream().noneMatch(context.actor()::has)) {
-            return DecisionContext.refuse(new Rejection.NotPermitted(who, "ApproveRollout",
+            return Optional.of(DecisionContext.refuse(new Rejection.NotPermitted(who, "ApproveRollout",
                     "the regions' policies want the approval of people with the role "
                             + wanted.stream().map(role -> role.name().toLowerCase(Locale.ROOT))
-                                    .collect(Collectors.joining(" or "))));
+                                    .collect(Collectors.joining(" or ")))));
         }
-        if (sameHand(context, rollout.requestedBy(), rollout.requesters())) {
-            return DecisionContext.refuse(new Rejection.NotPermitted(who, "ApproveRollout",
-                    "whoever requests a rollout cannot approve it, nor can anybody in their name; ask another approver"));
+        if (sameHand(context, rollout.urgencyAwaited().map(Urgency::requestedBy).orElse(rollout.requestedBy()),
+                requesters(rollout))) {
+            return Optional.of(DecisionContext.refuse(new Rejection.NotPermitted(who, "ApproveRollout",
+                    "whoever requests a rollout cannot approve it, nor can anybody in their name; ask another approver")));
         }
-        if (rollout.approvals().stream().anyMatch(a -> sameHand(context, a.by(), a.people()))) {
-            return DecisionContext.notNow("approved-before", String.join(", ", people)
-                    + " approved it already; another person must");
-        }
-        var approval = new Rollout.Approval(who, people, command.comment(), context.at().time(),
-                Optional.of(Actor.Role.APPROVER).filter(role -> !context.actor().has(strictest)));
+        return given(rollout).stream().filter(a -> sameHand(context, a.by(), a.people())).findFirst()
+                .map(_ -> DecisionContext.notNow("approved-before",
+                        String.join(", ", context.actor().people()) + " approved it already; another person must"));
+    }
+
+    static Rollout.Approval approval(DecisionContext context, Rollout rollout, String comment) {
+        Actor.Role strictest = role(gates(context.state(), rollout));
+        return new Rollout.Approval(context.actor().id(), context.actor().people(), comment, context.at().time(),
+                Optional.of(Actor.Role.APPROVER).filter(_ -> !context.actor().has(strictest)));
+    }
+
+    private static Outcome approved(DecisionContext context, Command.ApproveRollout command, Rollout rollout) {
         var story = new PendingEvents(context);
-        story.add(new Event.RolloutApproved(rollout.id(), approval));
+        story.add(new Event.RolloutApproved(rollout.id(), approval(context, rollout, command.comment())));
         boolean enough = story.state().get(Table.ROLLOUTS, rollout.id().value())
-                .filter(r -> missing(story.state(), r).values().stream().allMatch(more -> more <= 0)).isPresent();
+                .filter(r -> enough(story.state(), r)).isPresent();
         if (!enough) {
             return story.accepted();
         }
-        Optional<Outcome> full = context.follows(FeatureLevel.RULES)
+        Optional<Outcome> full = context.follows(FeatureLevel.RULES) && !rollout.urgent()
                 ? RolloutLimit.tooMany(context, rollout.model(),
                         Rollbacks.parts(context.state(), rollout).stream().filter(RegionRollout::open)
                                 .map(RegionRollout::region).toList())
                 : Optional.empty();
-        return Succession.refusal(context, rollout).or(() -> full).orElseGet(() -> {
-            start(story, context, rollout);
-            return StartGates.mutual(story.state(), rollout).or(() -> Stranded.atApproval(story, context, rollout.id()))
-                    .map(why -> DecisionContext.notNow("requires",
-                            why + ". End this rollout first: althing rollout abort " + rollout.id()))
-                    .orElseGet(story::accepted);
-        });
+        return Succession.refusal(context, rollout).or(() -> full)
+                .or(() -> UrgentRollouts.refusalToStart(context, rollout)).orElseGet(() -> {
+                    start(story, context, rollout);
+                    return StartGates.mutual(story.state(), rollout)
+                            .or(() -> Stranded.atApproval(story, context, rollout.id()))
+                            .map(why -> DecisionContext.notNow("requires",
+                                    why + ". End this rollout first: althing rollout abort " + rollout.id()))
+                            .orElseGet(story::accepted);
+                });
     }
 
     /** What the last approval brings about. */

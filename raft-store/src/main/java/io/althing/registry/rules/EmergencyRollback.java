@@ -113,14 +113,14 @@ final class EmergencyRollback {
                 .filter(t -> !t.stable().equals(command.to())).toList();
     }
 
-    /** Whether all users of a region asked for get the named version until its target comes up, and the region has served the one named instead. */
+    /** Whether all users of a region asked for get the named version until its target comes up. */
     private static boolean late(DecisionContext context, Command.RollbackModel command, ServingTarget target) {
         return context.follows(FeatureLevel.LEAVING) && !in(List.of(target), command.regions()).isEmpty()
                 && target.actual().filter(actual -> actual.weightBasisPoints() == 0)
                         .flatMap(ServingTarget.Actual::stable).filter(target.lingering()::contains)
                         .filter(version -> command.version().equals(Optional.of(version))).isPresent()
-                && WayBack.served(context.state(), target).stream()
-                        .anyMatch(served -> command.to().equals(Optional.of(served.version())));
+                && (context.follows(FeatureLevel.SAFE_DEFAULTS) || WayBack.served(context.state(), target).stream()
+                        .anyMatch(served -> command.to().equals(Optional.of(served.version()))));
     }
 
     /** The rollouts' parts in the regions asked for that can leave the version. */
@@ -163,6 +163,8 @@ final class EmergencyRollback {
                     : RolloutEnd.names(Reach.regions(stuck)) + " served no other version of " + model
                             + " that never failed")
                     + ". To serve nothing: " + StopServing.command(model, stop) + (exact ? late : "")
+                    + WellServed.advice(state, model, version, "althing rollback " + model + " " + version
+                            + (stop.isEmpty() ? "" : " " + TokenDecisions.option(stop)))
                     + WayBack.ifLifted(state, stuck, version) + WayBack.ifRestored(state, stuck, version));
         }
         if (Unserved.formerly(state, command, version).findAny().isPresent()) {
@@ -199,12 +201,19 @@ final class EmergencyRollback {
         if (failed.isPresent()) {
             return Optional.of(DecisionContext.notNow("quarantined", model + " " + to + " failed (" + failed.get()
                     + "). It comes back only by a new rollout with a reason and approvals: althing rollout start "
-                    + model + " " + to + " --reason TEXT"));
+                    + model + " " + to + (context.follows(FeatureLevel.SAFE_DEFAULTS) ? " --despite-quarantine" : "")
+                    + " --reason TEXT"));
         }
         if (context.follows(FeatureLevel.RULES) && !goal.get().ready()) {
             return Optional.of(DecisionContext.notNow("not-ready", "too few regions have the files of " + model + " "
                     + to + ", so it cannot be served. Without --to each region returns to the newest version that it"
                     + " served and that never failed"));
+        }
+        if (context.follows(FeatureLevel.SAFE_DEFAULTS)) {
+            return Optional.of(DecisionContext.invalid("to", to, "a rollback goes to a version that has served well,"
+                    + " and " + to + " has in no region. To give it to all users at once: althing rollout start "
+                    + model + " " + to + " --urgent --reason TEXT"))
+                    .filter(_ -> WellServed.regions(state, model, to).isEmpty());
         }
         List<Region> never = concerned.stream()
                 .filter(t -> WayBack.served(state, t).stream().noneMatch(s -> s.version().equals(to)))

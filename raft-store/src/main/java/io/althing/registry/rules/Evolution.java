@@ -16,6 +16,7 @@ import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.Table;
 import io.althing.registry.Tag;
+import io.althing.registry.Urgency;
 import io.althing.registry.VersionId;
 import java.util.List;
 import java.util.Optional;
@@ -121,6 +122,12 @@ final class Evolution {
             case Event.RolloutRequested e -> RolloutEvolution.requested(draft, e, at);
             case Event.RolloutApproved e -> draft.update(Table.ROLLOUTS, e.rollout().value(),
                     r -> r.approvedBy(e.approval(), at.index()));
+            case Event.UrgencyRequested e -> draft.update(Table.ROLLOUTS, e.rollout().value(),
+                    r -> r.withUrgency(Optional.of(e.urgency()), at.index()));
+            case Event.UrgencyApproved e -> draft.update(Table.ROLLOUTS, e.rollout().value(),
+                    r -> r.withUrgency(r.urgency().map(asked -> asked.approvedBy(e.approval())), at.index()));
+            case Event.UrgencySettled e -> draft.update(Table.ROLLOUTS, e.rollout().value(),
+                    r -> r.withUrgency(r.urgency().filter(_ -> e.granted()).map(Urgency::grant), at.index()));
             case Event.RolloutMoved e -> RolloutEvolution.moved(draft, e, at);
             case Event.ReportsAwaited e -> {
                 Deadlines.end(draft, Deadline.Kind.CONFIRMATION, e.rollout().value());
@@ -145,8 +152,7 @@ final class Evolution {
             case Event.ActualReported e -> RolloutEvolution.actual(draft, e, at);
             case Event.RegionCannotServe e -> RolloutEvolution.unservable(draft, e, at);
             case Event.RollbackVoteOpened e -> RolloutEvolution.rollbackVote(draft, e, at);
-            case Event.VoteCast e ->
-                draft.put(Table.VOTES, Table.key(e.vote().rollbackVote(), e.vote().region()), e.vote());
+            case Event.VoteCast e -> RolloutEvolution.voted(draft, e);
             case Event.RollbackVoteSettled e -> RolloutEvolution.settled(draft, e, at);
             case Event.DeadlinePassed e -> {
                 draft.delete(Table.DEADLINES, e.deadline().key());

@@ -161,6 +161,7 @@ public final class Registry {
             case Command.ResumeWithoutEvidence c ->
                 RolloutSteps.resume(context, c.rollout(), c.reason(), Questions::waive);
             case Command.PromoteRollout c -> RolloutSteps.promote(context, c);
+            case Command.PromoteFully c -> UrgentRollouts.promote(context, c);
             case Command.AbortRollout c -> Rollbacks.abort(context, c);
             case Command.RollbackModel c -> EmergencyRollback.rollback(context, c);
             case Command.StopServing c -> StopServing.stop(context, c);

@@ -360,17 +360,21 @@ final class RollbackVoteDecisions {
             Rollbacks.hurry(story, rollout, rollout.scope().stream().filter(concerned).toList(), why);
         }
         List<Region> vetoes = Rollbacks.earlierVetoes(story.state(), rollout, rules(story.state(), rollbackVote));
-        Predicate<Region> spared = region -> !vetoes.isEmpty()
+        boolean slower = WellServed.onlySlower(story.state(), rollout);
+        Predicate<Region> spared = region -> (slower || !vetoes.isEmpty())
                 && Rollbacks.hasFromEarlier(story.state(), rollout, region);
         Predicate<Region> leaves = concerned.and(spared.negate());
         String reason = Rollbacks.withKept(story.state(), rollout, leaves, why)
-                + Rollbacks.spared(story.state(), rollout, concerned.and(spared), vetoes);
+                + (slower
+                        ? "; " + rollout.version()
+                                + " has served well and was only slower, so it stays a rollback target"
+                        : Rollbacks.spared(story.state(), rollout, concerned.and(spared), vetoes));
         Rollbacks.takeOut(story, rollout, concerned.and(spared), reason);
         Rollbacks.in(story, rollout, leaves, minor ? WayBack.Harm.MINOR : WayBack.Harm.CRITICAL, reason);
         Rollbacks.elsewhere(story, rollout, leaves, why);
         Succession.beside(story.state(), rollout.model(), rollout.version()).ifPresent(next -> Succession.leave(story,
                 next, concerned, why));
-        if (rules(story.state(), rollbackVote).abortScope() == GlobalPolicy.AbortScope.FLEET) {
+        if (!slower && rules(story.state(), rollbackVote).abortScope() == GlobalPolicy.AbortScope.FLEET) {
             story.add(new Event.VersionQuarantined(rollbackVote.model(), rollbackVote.version(), why));
         }
         if (goesOnUntouched(story.state(), rollout, concerned)) {

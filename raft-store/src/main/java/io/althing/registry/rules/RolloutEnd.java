@@ -78,6 +78,7 @@ public final class RolloutEnd {
                         && !Rollbacks.served(story.state(), rollout))
                         || (event instanceof Event.VersionQuarantined q && q.version().equals(rollout.version())));
         RollbackVoteDecisions.undecided(story.state(), rollout).filter(vote -> left && !decided)
+                .filter(_ -> !WellServed.onlySlower(story.state(), rollout))
                 .flatMap(vote -> failedIn(story.state(), rollout))
                 .map(region -> LateVerdict.FAILED + " in " + region + ", and rollout " + rollout.id()
                         + " ended without a decision about it")

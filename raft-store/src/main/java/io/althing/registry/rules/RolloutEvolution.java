@@ -94,10 +94,7 @@ final class RolloutEvolution {
                 && Rollbacks.parts(draft, rollout).stream().anyMatch(p -> p.phase() == RegionRollout.Phase.WAITING);
     }
 
-    /**
-     * People stopped the version: regions do not return to it, but for those that served it before. Where the rollout had not begun, it remains
-     * the way back if there is no other.
-     */
+    /** People stopped the version: regions do not return to it, but for those in which it had served well before. */
     private static void aborted(Draft draft, Rollout rollout) {
         Leftovers.stopped(draft, rollout.model(), rollout.version(), Rollbacks.parts(draft, rollout).stream()
                 .filter(p -> p.step() >= 0 && !p.previous().equals(Optional.of(rollout.version())))
@@ -105,7 +102,7 @@ final class RolloutEvolution {
         retired(draft, rollout.model(), rollout.version(), Rollbacks.parts(draft, rollout).stream()
                 .filter(p -> !p.previous().equals(Optional.of(rollout.version()))
                         || (p.step() < 0 && FeatureLevel.agreed(draft) >= FeatureLevel.REGIONAL_ROLLBACK))
-                .filter(p -> !keeps(draft, rollout, p))
+                .filter(p -> !keeps(draft, rollout, p) && !WellServed.before(draft, rollout, p.region()))
                 .filter(p -> p.step() >= 0 || (p.phase() == RegionRollout.Phase.ROLLED_BACK
                         && WayBack.besides(draft, rollout.model(), p.region(), rollout.version())))
                 .map(RegionRollout::region).toList());
@@ -253,7 +250,10 @@ final class RolloutEvolution {
         String key = Table.key(model, region, version);
         Optional<Served> before = draft.get(Table.SERVED, key);
         long first = before.map(Served::firstIndex).orElse(at.index());
-        draft.put(Table.SERVED, key, new Served(model, region, version, first, at.index(), false));
+        Optional<RolloutId> broughtBy = before.filter(row -> !row.retired()).map(Served::broughtBy)
+                .orElseGet(() -> Rollbacks.running(draft, model).filter(r -> r.version().equals(version))
+                        .map(Rollout::id).filter(_ -> FeatureLevel.agreed(draft) >= FeatureLevel.SAFE_DEFAULTS));
+        draft.put(Table.SERVED, key, new Served(model, region, version, first, at.index(), false, broughtBy));
         if (before.isEmpty()) {
             forgetOldest(draft, Table.key(model, region) + "/");
         }
@@ -282,6 +282,7 @@ final class RolloutEvolution {
             Questions.outdatedByHarm(draft, e.rollout());
         }
         draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> e.watching() || failedThere(draft, e))
+                .filter(r -> !WellServed.outlasts(draft, r, e.region()))
                 .ifPresent(r -> draft.update(Table.SERVED, Table.key(r.model(), e.region(), r.version()),
                         Served::retire));
         draft.get(Table.ROLLOUTS, e.rollout().value()).map(Rollout::model)
@@ -333,13 +334,25 @@ final class RolloutEvolution {
                 Table.key(region, j.journal()), new JournalMark(region, j.journal(), j.sequence()))));
     }
 
+    /** A region that has left the rollout for more than the version's speed does not return to it. */
+    static void voted(Draft draft, Event.VoteCast e) {
+        Region region = e.vote().region();
+        draft.put(Table.VOTES, Table.key(e.vote().rollbackVote(), region), e.vote());
+        RolloutSteps.place(draft, e.rollout(), region).filter(place -> LateVerdict.heard(draft, place.part()))
+                .map(RolloutSteps.Place::rollout)
+                .filter(r -> WellServed.before(draft, r, region) && !WellServed.outlasts(draft, r, region))
+                .ifPresent(r -> retired(draft, r.model(), r.version(), List.of(region)));
+    }
+
     static void settled(Draft draft, Event.RollbackVoteSettled e, Applied at) {
         Deadlines.end(draft, Deadline.Kind.ROLLBACK_VOTE, e.rollbackVote().value());
         draft.update(Table.ROLLBACK_VOTES, e.rollbackVote().value(),
                 b -> b.settled(e.result(), e.counts(), at.index()));
         draft.delete(Table.OPEN_ROLLBACK_VOTES, e.rollbackVote().value());
         draft.get(Table.ROLLBACK_VOTES, e.rollbackVote().value()).ifPresent(vote -> {
-            List<Region> barred = RollbackVoteDecisions.barred(draft, vote);
+            boolean slower = draft.get(Table.ROLLOUTS, vote.rollout().value())
+                    .filter(r -> WellServed.onlySlower(draft, r)).isPresent();
+            List<Region> barred = slower ? List.of() : RollbackVoteDecisions.barred(draft, vote);
             retired(draft, vote.model(), vote.version(), barred);
             Leftovers.stopped(draft, vote.model(), vote.version(), barred);
         });

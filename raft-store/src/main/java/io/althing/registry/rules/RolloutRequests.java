@@ -84,7 +84,8 @@ final class RolloutRequests {
                 .flatMap(r -> next.state().get(Table.TARGETS, Table.key(command.model(), r)).stream())
                 .filter(t -> t.stable().isPresent()).toList();
         Rollout.Kind kind = served.isEmpty() ? Rollout.Kind.INITIAL : Rollout.Kind.CANARY;
-        return refusal(next, command, version, scope, kind)
+        return command.urgent().flatMap(_ -> UrgentRollouts.withoutReason(command.reason()))
+                .or(() -> refusal(next, command, version, scope, kind))
                 .or(() -> alreadyServed(context, command, scope, served))
                 .or(() -> Segments.unfit(next.state(), version, scope, command.reason()))
                 .or(() -> next.follows(FeatureLevel.CATALOG)
@@ -106,7 +107,8 @@ final class RolloutRequests {
                     .of(context.state(), context.policyState().active(), region, command.model()).gates();
             Optional<Outcome> missing = stillMonitored(context, command, region, gates)
                     .or(() -> missing(context.follows(FeatureLevel.RULES) ? context : next, command, scope, region,
-                            gates));
+                            gates))
+                    .filter(_ -> command.urgent().isEmpty());
             if (missing.isPresent()) {
                 return missing;
             }
@@ -116,7 +118,8 @@ final class RolloutRequests {
                         + " at once; regions outside this rollout serve " + others + ". Include more regions"));
             }
         }
-        return outside(context, command, scope).stream().map(ServingTarget::region)
+        return outside(context, command, scope).stream().filter(_ -> command.urgent().isEmpty())
+                .map(ServingTarget::region)
                 .flatMap(region -> stillMonitored(context, command, region, ModelPolicies
                         .of(context.state(), context.policyState().active(), region, command.model()).gates()).stream())
                 .findFirst();
@@ -178,7 +181,7 @@ final class RolloutRequests {
                 .or(() -> Rollbacks.running(context.state(), command.model()).filter(r -> r.state().active())
                         .map(Rollout::id));
         if (active.isPresent()) {
-            return Optional.of(Succession.inFlight(context, command.model(), active.get()));
+            return Optional.of(inFlight(context, command, active.get()));
         }
         if (context.state().get(Table.ROLLOUTS, command.rollout().value()).isPresent()) {
             return Optional.of(DecisionContext.refuse(new Rejection.AlreadyExists("rollout", command.rollout().value(),
@@ -192,6 +195,11 @@ final class RolloutRequests {
             return Optional.of(DecisionContext.notNow("not-ready", "version '" + version.version() + "' is verified in "
                     + version.verifiedIn() + " only; it is ready once regions forming a majority hold its artifacts"));
         }
+        Optional<Outcome> quarantined = Quarantine.refusal(context.state(), version,
+                command.despiteQuarantine().isPresent(), command.reason());
+        if (quarantined.isPresent()) {
+            return quarantined;
+        }
         if (version.quarantine().isPresent() && command.reason().isBlank()) {
             return Optional
                     .of(DecisionContext.notNow("quarantined", "version '" + version.version() + "' is quarantined ("
@@ -202,7 +210,17 @@ final class RolloutRequests {
             return Optional.of(DecisionContext.notNow("no-policy",
                     "the regions have not agreed on their first policies yet" + waiting(context)));
         }
-        return RolloutLimit.tooMany(context, command.model(), scope);
+        return RolloutLimit.tooMany(context, command.model(), scope).filter(_ -> command.urgent().isEmpty());
+    }
+
+    private static Outcome inFlight(DecisionContext context, Command.RequestRollout command, RolloutId active) {
+        return context.state().get(Table.ROLLOUTS, active.value())
+                .filter(r -> command.urgent().isPresent() && r.version().equals(command.version())
+                        && r.state().analysed())
+                .map(r -> DecisionContext.notNow("rollout-in-flight", "rollout " + active + " brings " + r.version()
+                        + " already. To give it to all users at once: althing rollout promote " + active
+                        + " --full --reason TEXT"))
+                .orElseGet(() -> Succession.inFlight(context, command.model(), active));
     }
 
     private static String waiting(DecisionContext context) {
@@ -288,14 +306,22 @@ final class RolloutRequests {
                 plan.version().artifacts().stream().map(Artifact::digest).toList(), plan.kind(), policySet,
                 plan.scope(),
                 first, command.rollout().value(), context.actor().id(), context.actor().people(),
-                Approvals.deadline(context, gates), command.reason(), command.commit()));
+                Approvals.deadline(context, gates), command.reason(), command.commit(),
+                command.despiteQuarantine().flatMap(_ -> Segments.quarantine(context.state(), plan.version()))
+                        .map(why -> DecisionContext.brief(why, 200))));
+        command.urgent()
+                .ifPresent(
+                        _ -> story.add(UrgentRollouts.requested(context, command.rollout(), command.reason(), true)));
         context.regions().stream().filter(r -> r.absent() && context.follows(FeatureLevel.SERVED_BEFORE))
                 .map(RegionRecord::region)
                 .filter(r -> gates.stream().anyMatch(g -> g.requires().contains(r) || g.maxVersionSkew().isPresent()))
                 .forEach(r -> story.add(new Event.RegionExcused(command.rollout(), r, true)));
-        return story.state().get(Table.ROLLOUTS, command.rollout().value())
-                .flatMap(rollout -> StartGates.mutual(started(context.in(story.state()), rollout), rollout))
-                .map(why -> DecisionContext.invalid("regions", command.regions(), why)).orElseGet(story::accepted);
+        Rollout rollout = story.state().get(Table.ROLLOUTS, command.rollout().value()).orElseThrow();
+        DecisionContext requested = context.in(story.state());
+        return UrgentRollouts.refusalToStart(requested, rollout)
+                .or(() -> StartGates.mutual(started(requested, rollout), rollout)
+                        .map(why -> DecisionContext.invalid("regions", command.regions(), why)))
+                .orElseGet(story::accepted);
     }
 
     /** The state once the rollout runs: its approval ends a monitoring, and so changes what regions serve. */

@@ -76,7 +76,8 @@ final class RolloutSteps {
         Region region = place.part().region();
         RegionPolicy.Step next = place.policy().steps().get(step);
         Optional<RegionPolicy.Monitoring> after = place.policy().monitoring()
-                .filter(m -> next.basisPoints() == BasisPoints.FULL && !place.part().unjudged(rollout.version()));
+                .filter(m -> next.basisPoints() == BasisPoints.FULL && !place.part().unjudged(rollout.version())
+                        && !rollout.urgent());
         int weight = next.basisPoints() - after.map(RegionPolicy.Monitoring::holdbackBasisPoints).orElse(0);
         RegionRollout.Phase phase = after.isPresent()
                 ? RegionRollout.Phase.MONITORING

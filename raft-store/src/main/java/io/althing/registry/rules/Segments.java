@@ -106,7 +106,7 @@ public final class Segments {
         return SegmentRollbacks.sameFiles(one, other);
     }
 
-    /** Why a rollout of the version needs a reason: its own quarantine or, in a segment, that of its files. */
+    /** Why the version is quarantined: for itself or, in a segment, for its files. */
     public static Optional<String> quarantine(RegistryState state, ModelVersion version) {
         return version.quarantine()
                 .or(() -> Segment.heldBy(state, version.model())

@@ -30,11 +30,13 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
     }
 
     /**
-     * Whether the region waits for others. One that serves the version already does not, and a model's first version goes everywhere at once.
+     * Whether the region waits for others. One that serves the version already does not, and a model's first version goes everywhere at once,
+     * as does an urgent one.
      */
     static boolean hold(RegistryState state, Rollout rollout, RegionRollout part) {
-        return !part.unjudged(rollout.version()) || (FeatureLevel.agreed(state) >= FeatureLevel.RULES
-                && part.previous().isEmpty() && !firstVersion(state, rollout));
+        return !rollout.urgent()
+                && (!part.unjudged(rollout.version()) || (FeatureLevel.agreed(state) >= FeatureLevel.RULES
+                        && part.previous().isEmpty() && !firstVersion(state, rollout)));
     }
 
     /** Whether only this rollout has brought the model to any region. One that has gone back to nothing meanwhile still had it before. */
@@ -178,7 +180,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
 
     /** Why the region never starts: one that it requires had the version from an earlier rollout, and has gone back. */
     static Optional<String> withdrawn(RegistryState state, Rollout rollout, RegionRollout part, List<Region> required) {
-        if (FeatureLevel.agreed(state) < FeatureLevel.REGIONAL_ROLLBACK
+        if (FeatureLevel.agreed(state) < FeatureLevel.REGIONAL_ROLLBACK || rollout.urgent()
                 || part.previous().equals(Optional.of(rollout.version()))) {
             return Optional.empty();
         }

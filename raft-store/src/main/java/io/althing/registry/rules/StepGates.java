@@ -72,6 +72,7 @@ public final class StepGates {
                                 .or(() -> RolloutLimit.told(state, place.rollout(), wait, now.time()))
                                 .orElse(wait))))
                 .map(whole -> Approvals.told(state, rollout, clock(state).agreedMillis(), whole))
+                .map(whole -> UrgentRollouts.told(state, rollout, whole))
                 .orElse(wait)).map(wait -> Questions.withCostOfAbort(state, rollout, wait));
     }
 
@@ -126,7 +127,7 @@ public final class StepGates {
 
     static int nextStep(RolloutSteps.Place place) {
         int last = place.policy().steps().size() - 1;
-        return place.part().unjudged(place.rollout().version())
+        return place.rollout().urgent() || place.part().unjudged(place.rollout().version())
                 ? last
                 : Policies.nextWeightStep(place.policy(), place.part().step()).orElse(last);
     }
@@ -138,7 +139,12 @@ public final class StepGates {
             return first.filter(wait -> !wait.rule().equals("monitoring") || !confirmed(state, place))
                     .or(() -> rolledBackByAgent(state, place)).or(() -> frozen);
         }
-        first = first.or(() -> Dependencies.wait(state, place)).or(() -> WindowGate.wait(state, place, now.time()));
+        first = first.or(() -> Dependencies.wait(state, place));
+        if (place.rollout().urgent()) {
+            return first.or(() -> rolledBackByAgent(state, place))
+                    .or(() -> Silence.overdue(state, place).filter(_ -> place.part().compares()));
+        }
+        first = first.or(() -> WindowGate.wait(state, place, now.time()));
         if (first.isPresent()) {
             return first;
         }

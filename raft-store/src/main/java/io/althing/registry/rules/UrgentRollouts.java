@@ -1,0 +1,157 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.Outcome;
+import io.althing.registry.Region;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.RolloutId;
+import io.althing.registry.Table;
+import io.althing.registry.Urgency;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Rollouts that give their version to all users at once. They pass what only paces a rollout: steps, pauses, monitoring, waves, {@code requires},
+ * windows and the limit of running rollouts. Approvals, freezes, recorded requests and dependencies hold as always.
+ */
+final class UrgentRollouts {
+    private UrgentRollouts() {}
+
+    static Event requested(DecisionContext context, RolloutId rollout, String reason, boolean granted) {
+        return new Event.UrgencyRequested(rollout,
+                new Urgency(context.actor().id(), context.actor().people(), reason, List.of(), granted));
+    }
+
+    static Optional<Outcome> withoutReason(String reason) {
+        return Optional.of(DecisionContext.invalid("reason", "",
+                "say why all users must get the version at once; it is kept in the audit log"))
+                .filter(_ -> reason.isBlank());
+    }
+
+    /** Why a rollout that has yet to begin cannot be as urgent as it is meant to be. */
+    static Optional<Outcome> refusalToStart(DecisionContext context, Rollout rollout) {
+        if (!rollout.urgent()) {
+            return Optional.empty();
+        }
+        List<Region> forbidding = forbidding(context.state(), rollout).stream().map(p -> p.part().region()).toList();
+        String others = rollout.scope().stream().filter(region -> !forbidding.contains(region)).map(Region::value)
+                .collect(Collectors.joining(","));
+        return forbidding.isEmpty()
+                ? frozen(context, rollout)
+                : Optional.of(forbidden(forbidding, (others.isEmpty()
+                        ? ""
+                        : "To fix the other regions first, add --regions " + others + ". ")
+                        + "To leave a bad version at once: althing rollback " + rollout.model() + " --reason TEXT"));
+    }
+
+    private static Outcome forbidden(List<Region> regions, String wayOut) {
+        return DecisionContext.notNow("urgent-forbidden", "the policy of " + RolloutEnd.names(regions)
+                + " allows no urgent rollout (spec.gates.allowUrgent). " + wayOut);
+    }
+
+    private static List<RolloutSteps.Place> forbidding(RegistryState state, Rollout rollout) {
+        return moving(state, rollout).stream()
+                .map(part -> new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)))
+                .filter(place -> !place.policy().allowsUrgent()).toList();
+    }
+
+    /** The regions in which some users have yet to get the version. */
+    private static List<RegionRollout> moving(RegistryState state, Rollout rollout) {
+        return Rollbacks.parts(state, rollout).stream().filter(part -> part.compares()
+                || (part.open() && !part.previous().equals(Optional.of(rollout.version())))).toList();
+    }
+
+    /** A rollout that waited for the freeze would switch all users at its end, when nobody looks. */
+    private static Optional<Outcome> frozen(DecisionContext context, Rollout rollout) {
+        return Rollbacks.parts(context.state(), rollout).stream()
+                .flatMap(part -> Freezes.wait(context.state(), rollout, part, context.at().time()).stream())
+                .findFirst().map(wait -> DecisionContext.notNow(wait.rule(), wait.detail()));
+    }
+
+    static Outcome promote(DecisionContext context, Command.PromoteFully command) {
+        return RolloutSteps.withRollout(context, command.rollout(), rollout -> context
+                .staleOrBlind("rollout", rollout.id(), rollout.revision()).or(() -> withoutReason(command.reason()))
+                .or(() -> notUnderWay(context, rollout))
+                .or(() -> context.state().get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                        .flatMap(version -> Quarantine.refusal(context.state(), version, command.despiteQuarantine(),
+                                command.reason())))
+                .or(() -> refusalToPromote(context, rollout)).orElseGet(() -> {
+                    var story = new PendingEvents(context);
+                    story.add(requested(context, rollout.id(), command.reason(), false));
+                    return grantedIfApproved(story, context, rollout);
+                }));
+    }
+
+    private static Optional<Outcome> notUnderWay(DecisionContext context, Rollout rollout) {
+        if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
+            return Optional.of(DecisionContext.notNow("not-approved", "rollout " + rollout.id()
+                    + " waits for approval" + (rollout.urgent()
+                            ? ", and is urgent already: althing rollout approve " + rollout.id()
+                            : ". So that one approval suffices, abort it and request it again: althing rollout start "
+                                    + rollout.model() + " " + rollout.version() + " --urgent --reason TEXT")));
+        }
+        if (!rollout.state().analysed() || moving(context.state(), rollout).isEmpty()) {
+            return Optional.of(DecisionContext.notNow("nothing-to-pass",
+                    "rollout " + rollout.id() + " is " + rollout.state() + ", and has no steps left"));
+        }
+        return rollout.urgencyAwaited().map(_ -> DecisionContext.notNow("not-approved",
+                "the full promotion of rollout " + rollout.id() + " is requested already, and "
+                        + Approvals.waiting(context.state(), rollout, context.agreed())));
+    }
+
+    private static Optional<Outcome> refusalToPromote(DecisionContext context, Rollout rollout) {
+        if (RollbackVoteDecisions.isOpen(context.state(), rollout)) {
+            return Optional.of(Succession.voting(rollout));
+        }
+        return AgentLeases.rolledBackIn(context.state(), rollout)
+                .or(() -> forbidding(context.state(), rollout).stream().findFirst()
+                        .map(place -> forbidden(List.of(place.part().region()),
+                                "To " + StepGates.leave(context.state(), place))))
+                .or(() -> frozen(context, rollout));
+    }
+
+    /** An approver's word on the full promotion that the rollout awaits. */
+    static Outcome answered(DecisionContext context, Command.ApproveRollout command, Rollout rollout) {
+        return switch (command.meaning()) {
+            case APPROVE -> Approvals.unfitApprover(context, rollout).or(() -> refusalToPromote(context, rollout))
+                    .orElseGet(() -> {
+                        var story = new PendingEvents(context);
+                        story.add(new Event.UrgencyApproved(rollout.id(),
+                                Approvals.approval(context, rollout, command.comment())));
+                        return grantedIfApproved(story, context, rollout);
+                    });
+            case REJECT -> command.comment().isBlank()
+                    ? DecisionContext.invalid("comment", "",
+                            "say why the full promotion is rejected; it is kept in the audit log")
+                    : DecisionContext.accept(new Event.UrgencySettled(rollout.id(), false,
+                            RolloutSteps.why(context, command.comment())));
+        };
+    }
+
+    private static Outcome grantedIfApproved(PendingEvents story, DecisionContext context, Rollout before) {
+        Rollout rollout = story.state().get(Table.ROLLOUTS, before.id().value()).orElseThrow();
+        if (Approvals.enough(story.state(), rollout)) {
+            Urgency urgency = rollout.urgency().orElseThrow();
+            String why = urgency.reason() + " (by " + urgency.requestedBy() + ")";
+            story.add(new Event.UrgencySettled(rollout.id(), true, why));
+            if (rollout.state() == Rollout.State.PAUSED) {
+                story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING, "promoted in full: " + why));
+            }
+            Rollbacks.parts(context.state(), rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.MONITORING)
+                    .forEach(part -> story.addAll(RolloutSteps.monitored(context, rollout, part)));
+        }
+        return story.accepted();
+    }
+
+    /** The wait with the full promotion that waits for approvals. For people only. */
+    static StepGates.Wait told(RegistryState state, RolloutId id, StepGates.Wait wait) {
+        return state.get(Table.ROLLOUTS, id.value()).filter(rollout -> rollout.urgencyAwaited().isPresent())
+                .map(rollout -> new StepGates.Wait(wait.rule(),
+                        wait.detail() + ". Its full promotion " + Approvals.waiting(state, rollout, 0)))
+                .orElse(wait);
+    }
+}

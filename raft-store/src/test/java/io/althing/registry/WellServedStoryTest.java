@@ -1,0 +1,169 @@
+package io.althing.registry;
+
+import static io.althing.registry.Town.AP;
+import static io.althing.registry.Town.APPROVER;
+import static io.althing.registry.Town.DIGITS;
+import static io.althing.registry.Town.EU;
+import static io.althing.registry.Town.OPERATOR;
+import static io.althing.registry.Town.REGIONS;
+import static io.althing.registry.Town.US;
+import static io.althing.registry.Town.V1;
+import static io.althing.registry.Town.V2;
+import static io.althing.registry.Town.V3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.registry.evidence.LogWealth;
+import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** v1 has served well, and v2, which has replaced it, turns out bad. */
+class WellServedStoryTest {
+    private static final MetricRule LATENCY = new MetricRule("latency_p95", MetricRule.Kind.QUANTILE,
+            Optional.of(new BigDecimal("0.95")), MetricRule.Bad.INCREASE,
+            Optional.of(new Boundary.Ratio(new BigDecimal("1.2"))), Optional.empty(), Optional.empty(), BigDecimal.ONE,
+            Optional.empty(), MetricRule.Mode.MINOR);
+
+    private Town town = Town.serving(WellServedStoryTest::timed, g -> g);
+
+    @BeforeEach
+    void v2_has_all_users() {
+        town.live(V2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void an_aborted_rollout_of_it_leaves_it_the_rollback_target(int stage) {
+        RolloutId id = town.rollout(V1);
+        if (stage == 1) {
+            town.advance(id, AP);
+        } else if (stage == 2) {
+            town.promote(id, AP);
+        }
+        town.does(OPERATOR, new Command.AbortRollout(id, "too slow"));
+        town.confirmAll();
+        returnsEverywhereTo(V1);
+    }
+
+    @Test
+    void a_rejected_one_does_not_send_the_regions_further_back() {
+        town.live(V3);
+        RolloutId id = town.requests(V2);
+        town.doesAt(APPROVER, town.rollout(id).revision(),
+                new Command.ApproveRollout(id, Command.ApprovalMeaning.REJECT, "not now"));
+        town.does(OPERATOR, town.rollback(Optional.of(V3)));
+        assertThat(stable()).containsOnly(V2);
+    }
+
+    @Test
+    void an_abort_still_takes_back_what_its_own_rollout_has_earned() {
+        RolloutId id = town.rollout(V3);
+        town.promote(id, AP);
+        town.does(OPERATOR, new Command.AbortRollout(id, "wrong"));
+        town.confirmAll();
+        assertThat(town.refused(OPERATOR, to(V3)).detail()).contains("althing rollout start digits v3 --urgent");
+        returnsEverywhereTo(V1);
+    }
+
+    @ParameterizedTest
+    @EnumSource(GlobalPolicy.AbortScope.class)
+    void a_lost_comparison_of_speed_ends_its_rollout_and_nothing_else(GlobalPolicy.AbortScope scope) {
+        town = Town.serving(WellServedStoryTest::timed,
+                g -> Papers.voting(g, scope, GlobalPolicy.OnSilence.ABSTAIN, Optional.empty()));
+        town.live(V2);
+        RolloutId id = fails(V1, 0, 20);
+        town.passes(31_000);
+        assertThat(town.rollbackVote(town.rollout(id).rollbackVote().orElseThrow()).result())
+                .isEqualTo(RollbackVote.Result.ROLLBACK);
+        assertThat(town.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
+        assertThat(town.stored(V1).quarantine()).isEmpty();
+        returnsEverywhereTo(V1);
+    }
+
+    @Test
+    void a_region_that_has_it_from_an_earlier_rollout_keeps_it_although_it_is_slower() {
+        town.promote(town.rollout(V3, EU), EU);
+        town.promote(town.rollout(V2, EU), EU);
+        town.promote(town.rollout(V3, US), US);
+        fails(V3, 0, 20);
+        assertThat(stable()).containsExactly(V2, V2, V3);
+    }
+
+    @Test
+    void other_harm_beside_it_is_held_against_the_version() {
+        fails(V1, 20, 30);
+        assertThat(town.stored(V1).quarantine()).isPresent();
+        town.does(OPERATOR, new Command.LiftQuarantine(DIGITS, V1, "the labels were wrong"));
+        town.confirmAll();
+        assertThat(town.refused(OPERATOR, town.rollback(Optional.of(V2), AP)).detail())
+                .contains("althing rollback digits v2 --regions ap-south --to v1 --reason TEXT");
+        town.does(OPERATOR, to(V1));
+        assertThat(stable()).containsOnly(V1);
+    }
+
+    @Test
+    void a_version_that_has_never_served_is_quarantined_for_its_speed() {
+        fails(V3, 0, 20);
+        assertThat(town.stored(V3).quarantine()).isPresent();
+    }
+
+    @Test
+    void a_person_may_choose_a_version_that_has_served_well_in_another_region_only() {
+        town.promote(town.rollout(V3, US), US);
+        town.does(OPERATOR, to(V3));
+        assertThat(stable()).containsOnly(V3);
+    }
+
+    @Test
+    void or_one_that_served_well_before_a_stop() {
+        town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(), "a break"));
+        town.confirmAll();
+        town.live(V2);
+        town.does(OPERATOR, to(V1));
+        assertThat(stable()).containsOnly(V1);
+    }
+
+    private void returnsEverywhereTo(VersionId version) {
+        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        assertThat(stable()).containsOnly(version);
+    }
+
+    private List<VersionId> stable() {
+        return REGIONS.stream().map(region -> town.target(region).stable().orElseThrow()).toList();
+    }
+
+    private static Command to(VersionId version) {
+        return new Command.RollbackModel(DIGITS, Optional.of(V2), Optional.of(version), List.of(), "harm");
+    }
+
+    /** The version's canary fails in ap-south, with so many nats against its accuracy and its speed. */
+    private RolloutId fails(VersionId version, double accuracy, double speed) {
+        RolloutId id = town.rollout(version);
+        town.advance(id, AP);
+        RegionEvidence base = Papers.evidence(1, accuracy);
+        var latency = new RegionEvidence.Metric(LATENCY.name(), LATENCY.kind(), "ratio 1.2", BigDecimal.ONE,
+                Collections.nCopies(7, LogWealth.of(speed)), new RegionEvidence.ArmCounts(200, 80),
+                new RegionEvidence.ArmCounts(600, 30));
+        Command.OpenRollbackVote usual = Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), id, AP);
+        town.does(Town.agent(AP), new Command.OpenRollbackVote(usual.rollbackVote(), id, AP,
+                new RegionEvidence(1, LogWealth.of(speed), LogWealth.ONE, List.of(base.metrics().getFirst(), latency)),
+                "slower", true, usual.checkCounts(), usual.journal(), usual.signature()));
+        return id;
+    }
+
+    private static RegionPolicy timed(RegionPolicy p) {
+        RegionPolicy.Analysis a = p.analysis();
+        return new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(),
+                new RegionPolicy.Analysis(a.intervalMillis(), a.minSampleSize(), a.maxDurationMillis(),
+                        a.alphaRollback(), a.alphaPromote(), a.onInconclusive(), a.onNoData(),
+                        Stream.concat(a.metrics().stream(), Stream.of(LATENCY)).toList()),
+                p.gates(), p.rollback(), p.partition(), p.accepts());
+    }
+}
