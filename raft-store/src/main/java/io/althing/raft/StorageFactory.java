@@ -19,26 +19,14 @@ import com.alipay.sofa.jraft.util.Requires;
 import io.althing.rocks.FreshLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.RocksDB;
-import org.rocksdb.RocksDBException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** JRaft's storages, and a window on the log's last configuration, which JRaft itself does not show while two are joint. */
 final class StorageFactory extends DefaultJRaftServiceFactory {
-    private static final Logger LOG = LoggerFactory.getLogger(StorageFactory.class);
-    private static final VarHandle DATABASE = hidden("db", RocksDB.class);
-    private static final VarHandle ENTRIES = hidden("defaultHandle", ColumnFamilyHandle.class);
-    private static final VarHandle MEMBERS = hidden("confHandle", ColumnFamilyHandle.class);
-
     private final Configuration seeds;
     private volatile ConfigurationManager configurations = new ConfigurationManager();
     private volatile LogId lastWritten = new LogId();
@@ -47,16 +35,6 @@ final class StorageFactory extends DefaultJRaftServiceFactory {
     /** @param seeds the members before the log has any */
     StorageFactory(Configuration seeds) {
         this.seeds = seeds;
-    }
-
-    /** JRaft has no call that flushes its log. */
-    private static VarHandle hidden(String field, Class<?> type) {
-        try {
-            return MethodHandles.privateLookupIn(RocksDBLogStorage.class, MethodHandles.lookup())
-                    .findVarHandle(RocksDBLogStorage.class, field, type);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this release of JRaft keeps its log otherwise", e);
-        }
     }
 
     private final class WatchedLogStorage extends RocksDBLogStorage {
@@ -90,14 +68,7 @@ final class StorageFactory extends DefaultJRaftServiceFactory {
 
         /** Never beside {@link #shutdown}, which frees the database; JRaft resets it on the thread that appends. */
         private synchronized void renewLog() {
-            try {
-                if (DATABASE.get(this) instanceof RocksDB db) {
-                    fresh.renewIfDue(db,
-                            List.of((ColumnFamilyHandle) ENTRIES.get(this), (ColumnFamilyHandle) MEMBERS.get(this)));
-                }
-            } catch (RocksDBException e) {
-                LOG.warn("the Raft log could not allocate room ahead; check the disk", e);
-            }
+            LogStorageOptions.renewIfDue(this, fresh);
         }
     }
 
