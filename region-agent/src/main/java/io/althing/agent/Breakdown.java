@@ -1,20 +1,31 @@
 package io.althing.agent;
 
+import static io.althing.agent.Excess.answered;
+import static io.althing.agent.Excess.taken;
+
 import io.althing.agent.plan.AnalysisState.Health;
+import io.althing.canary.Margin;
 import io.althing.telemetry.Visits;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Whether the canary fails for most of its latest users. Regular users are evidence only by their first request, so no evidence shows a breakdown
- * that begins later. Not thread-safe.
+ * Whether the canary fails for clearly more of its latest users than the stable version and the error margin allow. Regular users are evidence only by
+ * their first request, so no evidence shows failures that begin later. Not thread-safe.
  */
 final class Breakdown {
     private static final int FEW = 10;
     private static final double MOST = 0.5;
-    private static final double NEARLY_ALL = 0.9;
+    /** It is over once so many users would have met a failure, had it gone on. */
+    private static final int SPARED = 7;
 
     private final String counted;
     private final long patience;
+    private final Margin margin;
+    /** Of the checks since the canary began to exceed the margin. */
+    private Excess run = Excess.NONE;
+    /** Users whom it has answered since the last check in which it did. */
+    private long answeredSince;
     private Visits.Count stable = Visits.Count.NONE;
     private Visits.Count canary = Visits.Count.NONE;
     private Optional<String> found = Optional.empty();
@@ -36,7 +47,8 @@ final class Breakdown {
      * @param counted what the visits are of, for people
      * @param patience after so many checks without users, it waits no longer for them to confirm a breakdown
      */
-    Breakdown(String counted, long patience) {
+    Breakdown(String counted, long patience, Margin margin) {
+        this.margin = margin;
         this.counted = counted;
         this.patience = patience;
     }
@@ -58,20 +70,32 @@ final class Breakdown {
         judged &= answered(visits.canary()) > 0;
         empty = taken(visits.canary()) == 0 ? empty + 1 : 0;
         join(visits);
-        long replaced = canary.failed() - canary.lost();
         boolean answers = share(canary) <= MOST;
         if (tooFew(canary)) {
             doubted = empty == 0 ? answers : doubted && empty < patience;
             return;
         }
-        doubted = found.isEmpty();
-        found = failsAlone(replaced)
-                ? Optional.of(
-                        "the version failed for " + canary.failed() + " of its last " + taken(canary) + " " + counted)
-                : found.filter(before -> !answers);
+        judge(Excess.of(stable, canary), answers);
         judged = answers;
         stable = Visits.Count.NONE;
         canary = Visits.Count.NONE;
+    }
+
+    private void judge(Excess latest, boolean answers) {
+        boolean well = answers && !latest.beyond(margin);
+        doubted = found.isEmpty() || well;
+        answeredSince = well ? answeredSince + answered(canary) : 0;
+        Excess whole = run.plus(latest);
+        if (well && (!whole.beyond(margin) || answeredSince * run.share() >= SPARED)) {
+            found = Optional.empty();
+            run = Excess.NONE;
+            return;
+        }
+        run = whole.beyond(margin) ? whole : Excess.NONE;
+        found = Stream.of(latest, whole).filter(excess -> !well && excess.clearlyBeyond(margin)).findFirst()
+                .map(excess -> "the version failed for " + excess.version().bad() + " of its last "
+                        + excess.version().n() + " " + counted)
+                .or(() -> found);
     }
 
     /** An outage of both versions tells nothing about the users after it. */
@@ -85,28 +109,8 @@ final class Breakdown {
         return count.failed() - count.lost() < FEW && answered(count) < FEW;
     }
 
-    /**
-     * In a monitoring stable has too few users of its own to show trouble of both versions. Two that fail equally often give it at most a quarter of
-     * the canary's users, and fewer than half of those who get an answer.
-     *
-     * @param replaced for how many users stable answered in place of the failing canary
-     */
-    private boolean failsAlone(long replaced) {
-        double ofAnswered = (double) replaced / (replaced + answered(canary));
-        return (replaced > MOST * taken(canary) || ofAnswered > NEARLY_ALL) && ofAnswered > 2 * share(stable);
-    }
-
-    private static long answered(Visits.Count count) {
-        return taken(count) - count.failed();
-    }
-
     private static double share(Visits.Count count) {
         return (double) count.failed() / Math.max(1, taken(count));
-    }
-
-    /** Those for whom the version had room. One that hangs has room for few. */
-    private static long taken(Visits.Count count) {
-        return Math.max(count.failed(), count.arrivals() - count.unanswered());
     }
 
     Health health() {

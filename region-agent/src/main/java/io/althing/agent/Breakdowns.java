@@ -1,6 +1,8 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.AnalysisState.Health;
+import io.althing.canary.Margin;
+import io.althing.registry.Probation;
 import io.althing.registry.RegionPolicy;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
@@ -23,8 +25,9 @@ final class Breakdowns {
 
     Breakdowns(RegionPolicy.Analysis analysis) {
         long patience = analysis.maxDurationMillis() / analysis.intervalMillis();
-        users = new Breakdown("users", patience);
-        requests = new Breakdown(REQUESTS, patience);
+        Margin margin = Margin.ofFailures(Probation.margin(analysis));
+        users = new Breakdown("users", patience, margin);
+        requests = new Breakdown(REQUESTS, patience, margin);
     }
 
     /** Goes on from what {@link #found} and {@link #health} gave before a restart. */

@@ -2,7 +2,7 @@ package io.althing.agent;
 
 /** A cause that blocks a step although no harm is proven, other than missing numbers. An answer to one covers no other. */
 enum Trouble {
-    /** The canary fails for most of its users. */
+    /** The canary fails for too many of its latest users. */
     BREAKDOWN,
     /** It turns more than 1, 10 and 50 % of its users away; each includes those before it. */
     OVERLOAD, BAD_OVERLOAD, SWAMPED,

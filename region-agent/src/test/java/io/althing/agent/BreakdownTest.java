@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A version that begins to fail every request after all its users have counted. */
+/** A version that begins to fail after all its users have counted. */
 class BreakdownTest extends UsersStory {
     BreakdownTest(@TempDir Path directory) {
         super(directory);
@@ -35,6 +36,51 @@ class BreakdownTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.PAUSED);
         assertThat(world.rollout(id).why()).contains(users.turnedAway > 0 ? "found it busy" : "the version failed for");
         return id;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0.4", "true, 0.1", "false, 0.4", "false, 0.1"})
+    void a_version_that_begins_to_fail_some_requests_does_not_become_the_stable_one(boolean canary, double share) {
+        policy(canary ? steps("{setWeight: 50}, {pause: {duration: 12s}}") : "blueGreen: {keep: 12s}", BRISK, ERRORS);
+        users.regulars = 300;
+        users.fallback = true;
+        RolloutId id = rollsOutFor(6);
+        users.failing = share;
+
+        world.until("a question", () -> world.state(id) == Rollout.State.PAUSED || world.serves(AP, V2));
+
+        assertThat(world.rollout(id).why()).contains("the version failed for");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, 0.005", "true, 0.2, 0", "false, 0, 0.005", "false, 0.2, 0"})
+    void failures_of_both_versions_or_within_the_margin_hold_nothing_up(boolean canary, double both, double own) {
+        policy(canary ? steps("{setWeight: 50}, {pause: {duration: 12s}}") : "blueGreen: {keep: 12s}", BRISK,
+                "{name: error_rate, kind: rate, bad: increase}");
+        users.regulars = 300;
+        users.fallback = true;
+        RolloutId id = rollsOutFor(6);
+        users.outage = both;
+        users.failing = own;
+        world.passes(9_000);
+
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
+    }
+
+    @Test
+    void the_next_rollout_does_not_end_the_monitoring_of_a_version_that_fails() {
+        policy("blueGreen: {keep: 1h}", BRISK, ERRORS);
+        users.regulars = 100;
+        users.fallback = true;
+        RolloutId id = rollsOutFor(3);
+        users.failing = 0.4;
+        world.passes(4_000);
+
+        assertThat(world.asks(World.ADMIN, Optional.empty(),
+                new Command.RequestRollout(new RolloutId("01K" + "0".repeat(23)), World.DIGITS, World.V1, List.of(AP),
+                        "revert")))
+                .isFalse();
+        assertThat(world.rollout(id).why()).contains("the version failed for");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
+import io.althing.canary.Margin;
 import io.althing.registry.FreezeId;
 import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Rollout;
@@ -104,10 +105,10 @@ class SuspectedBreakdownTest extends UsersStory {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 880, SUSPECTED", "60, 880, SILENT", "0, 0, ANSWERS"})
+    @CsvSource({"0, 880, SUSPECTED", "60, 880, SUSPECTED", "60, 540, SILENT", "0, 0, ANSWERS"})
     void an_outage_of_both_versions_hides_none_in_the_check_after_it(long percentLost, long failed,
             AnalysisState.Health health) {
-        var breakdown = new Breakdown("users", 10);
+        var breakdown = new Breakdown("users", 10, new Margin(1, 1, 0.01));
         for (int i = 0; i < 3; i++) {
             breakdown.check(new Visits(came(100, 100, 100), came(900, 900, 900)));
         }

@@ -228,7 +228,9 @@ final class AnalysisPlan {
         boolean over = monitoringIsDue(now, part) && state.result() != AnalysisState.AnalysisResult.ROLLBACK
                 && !FindingPlan.untold(part, state)
                 && (!comparing(part) || watched(now, state) >= monitoringMillis(part));
-        if (over && keepsPrevious(part, state)) {
+        // a person is asked at once: until then, the next rollout would end the monitoring and keep the version
+        boolean asks = asks(part.policy()) && state.health() == AnalysisState.Health.BROKEN_DOWN;
+        if ((over || asks) && keepsPrevious(part, state)) {
             return stops(part.policy()) && state.health() == AnalysisState.Health.BROKEN_DOWN
                     ? FindingPlan.tell(now, part, Finding.INCONCLUSIVE, state.words())
                     : List.of();

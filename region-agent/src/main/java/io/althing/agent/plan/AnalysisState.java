@@ -116,7 +116,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         SOME, NONE, UNKNOWN
     }
 
-    /** Whether the canary fails for most of its latest users, new or not. A later value outweighs an earlier one. */
+    /** Whether the canary fails for too many of its latest users, new or not. A later value outweighs an earlier one. */
     public enum Health {
         /** It has had too few users since the agent started, or since a check in which it answered nobody. */
         UNKNOWN, ANSWERS,
