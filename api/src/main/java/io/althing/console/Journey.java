@@ -3,6 +3,7 @@ package io.althing.console;
 import io.althing.history.Difference;
 import io.althing.page.Words;
 import io.althing.registry.Clock;
+import io.althing.registry.Probation;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
@@ -17,6 +18,7 @@ import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -168,7 +170,11 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
             return state.get(Table.VERSIONS, Table.key(rollout.model(), version))
                     .flatMap(row -> Segments.quarantine(state, row))
                     .map(why -> "serves " + version + ", which is quarantined: " + why)
-                    .or(() -> target.actual().flatMap(actual -> canary(state, target, actual, version))).orElse("");
+                    .or(() -> target.actual().flatMap(actual -> canary(state, target, actual, version)))
+                    .or(() -> target.probation().filter(own -> own.rollout().equals(rollout.id()))
+                            .flatMap(Probation::until).filter(Instant.now()::isBefore)
+                            .map(until -> "on probation until " + Words.time(until) + " UTC"))
+                    .orElse("");
         }).orElse("");
     }
 

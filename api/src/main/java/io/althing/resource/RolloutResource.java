@@ -41,7 +41,8 @@ final class RolloutResource implements Resource {
     record Promotion(RolloutId rollout, String reason, boolean full, boolean despiteQuarantine) {}
 
     private record Whole(Rollout rollout, List<RegionRollout> parts, Map<Region, StepGates.Wait> waits,
-            List<Region> bandits, List<Region> mirrors, List<Region> waivable, List<Region> waived) {}
+            List<Region> bandits, List<Region> mirrors, List<Region> waivable, List<Region> waived,
+            List<Region> onProbation) {}
 
     @Override
     public void bind(Routes routes) {
@@ -144,7 +145,11 @@ final class RolloutResource implements Resource {
         return new Whole(rollout, parts, waits, rollout.scope().stream()
                 .filter(region -> ModelPolicies.bandit(state, rollout.id(), region).isPresent()).toList(),
                 parts.stream().filter(part -> mirrors(state, rollout, part)).map(RegionRollout::region).toList(),
-                Questions.waivable(state, rollout, now.time()), Questions.waived(state, rollout));
+                Questions.waivable(state, rollout, now.time()), Questions.waived(state, rollout),
+                rollout.scope().stream().filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
+                        .flatMap(ServingTarget::probation)
+                        .filter(own -> own.rollout().equals(rollout.id()) && own.runs(now.time())).isPresent())
+                        .toList());
     }
 
     private static boolean mirrors(RegistryState state, Rollout rollout, RegionRollout part) {
@@ -162,6 +167,9 @@ final class RolloutResource implements Resource {
         }
         if (!whole.waived().isEmpty()) {
             shown = Wire.with(shown, "waived", names(whole.waived()));
+        }
+        if (!whole.onProbation().isEmpty()) {
+            shown = Wire.with(shown, "onProbation", names(whole.onProbation()));
         }
         if (!whole.mirrors().isEmpty()) {
             shown = Wire.with(shown, "mirrors", names(whole.mirrors()));

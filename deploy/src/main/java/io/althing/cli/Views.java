@@ -50,6 +50,7 @@ final class Views {
                 orDash(text(s.path("canary"), "version")),
                 share(s), actual(s)));
         table.print(out, "no region serves it");
+        ProbationLines.print(whole.path("serving"), out);
         whole.path("serving").forEach(s -> s.path("unmet").forEach(lack -> out.println("warning: " + lack.asText())));
         CatalogViews.versions(JsonNodes.object().set("items", whole.path("versions")), CatalogViews.NO_VERSIONS, out);
     }
@@ -104,6 +105,9 @@ final class Views {
                     step(p, "step"), step(p, "passed"), text(p, "recovery"), why);
         });
         table.print(out, "it has no regions");
+        if (json.has("onProbation")) {
+            out.println("on probation in " + join(json.path("onProbation")));
+        }
         json.path("parts").forEach(p -> {
             String signals = StreamSupport.stream(p.path("findings").spliterator(), false).map(JsonNode::asText)
                     .filter(SIGNALS::contains)
@@ -158,6 +162,7 @@ final class Views {
                     share(s), actual(s)));
         });
         table.print(out, "no regions");
+        json.path("items").forEach(region -> ProbationLines.print(region.path("serving"), out));
         json.findValuesAsText("advice").forEach(out::println);
         silentAgents(json, out);
     }

@@ -83,7 +83,8 @@ public final class PolicyDoubts {
         boolean bounded = policy.analysis().metrics().stream().anyMatch(rule -> rule.slo().isPresent()
                 && MetricNames.source(rule) == MetricNames.Source.REQUESTS && AnalysisSettings.decides(policy, rule));
         return policy.monitoring().stream()
-                .filter(monitoring -> monitoring.holdbackBasisPoints() == 0 && policy.steps().size() == 1 && !bounded)
+                .filter(monitoring -> monitoring.holdbackBasisPoints() == 0 && policy.steps().size() == 1 && !bounded
+                        && policy.probation().isZero())
                 .map(monitoring -> "a version that fails every request is not rolled back, since nobody gets the"
                         + " previous one to compare with; give error_rate an slo, or add a monitoring with a holdback");
     }

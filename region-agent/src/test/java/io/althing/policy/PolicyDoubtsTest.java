@@ -60,10 +60,11 @@ class PolicyDoubtsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            profile: standard | 1
-            profile: pattern | 0
-            monitoring: {holdback: 2, duration: 1h} | 0
-            analysis: {metrics: [{name: error_rate, kind: rate, bad: increase, slo: 0.01}]} | 0
+            profile: standard | 0
+            probation: {duration: 0s} | 1
+            probation: {duration: 0s}, profile: pattern | 0
+            probation: {duration: 0s}, monitoring: {holdback: 2, duration: 1h} | 0
+            probation: {duration: 0s}, analysis: {metrics: [{name: error_rate, kind: rate, bad: increase, slo: 0.01}]} | 0
             """)
     void blue_green_that_cannot_notice_failures_gets_a_warning(String field, int warnings) {
         assertThat(doubts("{strategy: {blueGreen: {}}, " + field + "}")).hasSize(warnings)

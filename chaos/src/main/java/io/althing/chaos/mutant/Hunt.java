@@ -33,6 +33,7 @@ record Hunt(Mutant mutant, double seconds, long lives, Optional<Catch> caught) {
         return switch (mutant.where()) {
             case Where.Lives lives -> simulated("hunt", mutant, planted, seed, millis);
             case Where.Users users -> simulated("users", mutant, planted, seed, millis);
+            case Where.Probation _ -> simulated("probation", mutant, planted, seed, millis);
             case Where.Commands commands -> simulated("commands", mutant, planted, seed, millis);
             case Where.Regions regions -> simulated("regions", mutant, planted, seed, millis);
             case Where.Orders orders -> simulated("orders", mutant, planted, seed, millis);

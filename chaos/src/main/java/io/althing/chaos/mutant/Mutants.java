@@ -36,7 +36,8 @@ final class Mutants {
     private Mutants() {}
 
     static List<Mutant> all() {
-        return Stream.of(simulated(), Holes.all(), lived(), FirstRules.all(), RegionBugs.all(), EmergencyBugs.all())
+        return Stream.of(simulated(), Holes.all(), lived(), FirstRules.all(), RegionBugs.all(), EmergencyBugs.all(),
+                ProbationBugs.all())
                 .flatMap(List::stream)
                 .toList();
     }

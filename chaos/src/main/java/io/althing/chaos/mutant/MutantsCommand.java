@@ -76,6 +76,7 @@ public final class MutantsCommand implements Callable<Integer> {
         return switch (mutant.where()) {
             case Where.Lives lives -> Optional.empty();
             case Where.Users users -> Optional.empty();
+            case Where.Probation _ -> Optional.empty();
             case Where.Commands commands -> Optional.empty();
             case Where.Regions regions -> Optional.empty();
             case Where.Orders orders -> Optional.empty();

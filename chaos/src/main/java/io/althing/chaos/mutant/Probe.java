@@ -1,8 +1,10 @@
 package io.althing.chaos.mutant;
 
 import io.althing.chaos.fuzz.Fuzzer;
+import io.althing.chaos.sim.Library;
 import io.althing.chaos.sim.Simulator;
 import io.althing.chaos.sim.promise.Breach;
+import io.althing.chaos.users.ProbationLife;
 import io.althing.chaos.users.UserLives;
 import io.althing.chaos.single.OrdersDrill;
 import java.lang.management.ManagementFactory;
@@ -35,6 +37,12 @@ public final class Probe {
     /** The same, with lives of users. */
     public static String[] users(long seed, long lives, long millis) {
         return check(new UserLives()::broken, seed, lives, millis);
+    }
+
+    /** The same, with lives on probation. */
+    public static String[] probation(long seed, long lives, long millis) {
+        var library = new Library();
+        return check(one -> ProbationLife.broken(one, library), seed, lives, millis);
     }
 
     /** The same, with late orders to a fence in place of lives. */

@@ -10,6 +10,9 @@ sealed interface Where {
     /** Lives of users. */
     record Users() implements Where {}
 
+    /** Lives of a version that gets all users at once. */
+    record Probation() implements Where {}
+
     /** Random, hostile and plausible commands. */
     record Commands() implements Where {}
 

@@ -15,6 +15,7 @@ import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.FenceStore;
+import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.TrafficRouter;
@@ -127,6 +128,11 @@ final class Served implements SimGateway {
         @Override
         public boolean place(ModelName model, List<ArmOverride> testers) {
             return gateway.place(model, testers);
+        }
+
+        @Override
+        public boolean probation(ModelName model, Optional<OnProbation> version) {
+            return gateway.probation(model, version);
         }
 
         @Override

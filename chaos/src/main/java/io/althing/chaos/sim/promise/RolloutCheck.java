@@ -150,7 +150,9 @@ final class RolloutCheck {
             case AWAITING_APPROVAL -> false;
             case RUNNING -> before == Rollout.State.PAUSED || before == Rollout.State.AWAITING_APPROVAL;
             case PAUSED -> before.analysed();
-            case MONITORING -> before == Rollout.State.RUNNING;
+            // a failed probation takes a rollout up again
+            case MONITORING -> before == Rollout.State.RUNNING || before == Rollout.State.SUCCEEDED
+                    || before == Rollout.State.SUCCEEDED_PARTLY;
             case SUCCEEDED, SUCCEEDED_PARTLY -> before.analysed();
             case ROLLING_BACK ->
                 before.active() || before == Rollout.State.MONITORING || before == Rollout.State.ROLLING_BACK;

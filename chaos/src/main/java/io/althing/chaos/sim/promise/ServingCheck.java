@@ -3,6 +3,7 @@ package io.althing.chaos.sim.promise;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.ModelName;
+import io.althing.registry.Probation;
 import io.althing.registry.Region;
 import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
@@ -137,7 +138,11 @@ public final class ServingCheck {
         boolean forward = !after.stable().equals(before.stable()) || after.canaryWeight() > before.canaryWeight()
                 || (after.canary().isPresent() && !after.canary().map(CanaryShare::rollout)
                         .equals(before.canary().map(CanaryShare::rollout)));
-        if (forward && after.stable().isPresent()) {
+        Optional<Probation> failed = state.get(Table.TARGETS, Table.key(after.model(), region))
+                .filter(target -> target.stable().equals(before.stable()) && !before.stable().equals(after.stable()))
+                .flatMap(ServingTarget::probation).filter(own -> before.stable().equals(Optional.of(own.version())));
+        failed.ifPresent(own -> loweredAlone.put(key(region, own.rollout()), before + " to " + after));
+        if (forward && after.stable().isPresent() && failed.isEmpty()) {
             allowed(region, before, after);
             onFreshNews(region, before, after);
         }
