@@ -1,9 +1,11 @@
 package io.althing.resource;
 
+import io.althing.http.Problems;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
+import io.althing.registry.Weight;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,9 @@ import java.util.stream.Stream;
 
 /** The stored files and, under {@link StoredFile#VERSIONS}, the artifacts of versions. The empty path is the top folder. */
 final class FileTree {
+    /** About 100,000 short names. */
+    private static final long LARGEST_FOLDER = 8 << 20;
+
     private FileTree() {}
 
     /** @param size in bytes; empty for a folder */
@@ -41,8 +46,15 @@ final class FileTree {
         }
         List<Child> children = new ArrayList<>();
         var next = state.range(Table.FILES, prefix, Optional.empty(), 1);
+        var fits = Weight.upTo(LARGEST_FOLDER);
         while (!next.isEmpty()) {
             Child child = child(prefix, next.getFirst().value());
+            if (!fits.test(child)) {
+                throw Problems
+                        .invalidField("path", "the folder has too many files for MLflow's listing, which has no pages;"
+                                + " list it with: althing artifact list --path " + folder)
+                        .asException();
+            }
             children.add(child);
             String after = prefix + child.name();
             if (child.size().isEmpty()) {

@@ -105,7 +105,7 @@ public final class Index {
 
         /** The models that have one. */
         public Stream<ModelName> models(RegistryState state) {
-            Stream<ModelName> each = complete(state)
+            Stream<ModelName> each = CATALOG.built(state)
                     ? TableScan.keys(state, Table.INDEX, place(), Optional.empty())
                             .map(key -> new ModelName(key.split("/", -1)[1]))
                     : of(state, "").map(ModelVersion::model);
@@ -114,12 +114,17 @@ public final class Index {
 
         /** Those under a prefix with their keys, after a key. */
         public Stream<Row<ModelVersion>> rows(RegistryState state, String prefix, Optional<String> after) {
-            Stream<Row<ModelVersion>> rows = covers(state, prefix)
+            Stream<Row<ModelVersion>> rows = CATALOG.built(state)
                     ? TableScan.rows(state, Table.INDEX, place() + prefix, after.map(key -> place() + key))
                             .map(entry -> entry.value().key())
                             .flatMap(key -> state.get(Table.VERSIONS, key).map(row -> new Row<>(key, row)).stream())
                     : TableScan.rows(state, Table.VERSIONS, prefix, after);
             return rows.filter(row -> test(row.value()));
+        }
+
+        /** Whether keys of the index that begin so are in one of these lists, which a {@link MovedState} shows moved. */
+        static boolean have(String prefix) {
+            return Stream.of(values()).anyMatch(list -> prefix.startsWith(list.place()));
         }
 
         private String place() {

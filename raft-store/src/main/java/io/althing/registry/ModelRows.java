@@ -29,7 +29,7 @@ public final class ModelRows {
             if (table.equals(Table.DEPENDENTS) && key.startsWith(BASE)) {
                 return Optional.of(new Head(BASE, ':'));
             }
-            int segments = table.equals(Table.DEPENDENTS) ? 2 : table.equals(Table.VERSIONS_BY_RUN) ? 1 : 0;
+            int segments = table.equals(Table.DEPENDENTS) ? 2 : BY_MODEL.contains(table) ? 0 : 1;
             int length = 0;
             for (int i = 0; i < segments; i++) {
                 length = key.indexOf('/', length) + 1;
@@ -96,6 +96,7 @@ public final class ModelRows {
             case VersionDetails old -> old.named(to, old.version(),
                     renamed.orElseGet(() -> new Applied(old.edited(), old.updatedAt(), old.updatedAt())));
             case VersionRef old -> new VersionRef(to, old.version());
+            case Index.Entry old -> new Index.Entry(to + old.key().substring(old.key().indexOf('/')));
             case Tag old -> new Tag(to, old.key(), old.value(), index.orElse(old.revision()));
             case Alias old -> new Alias(to, old.name(), old.version(), index.orElse(old.revision()));
             default -> throw new IllegalArgumentException(table.name() + " has no rows of models");

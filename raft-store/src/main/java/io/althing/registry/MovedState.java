@@ -1,14 +1,13 @@
 package io.althing.registry;
 
 import io.althing.registry.ModelRows.Head;
-import io.althing.registry.Moves.Move;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The state as it will be once all {@link Moves} are tidied. Only the {@link Index} still lists rows where they lie, so it counts as incomplete. */
+/** The state as it will be once all {@link Moves} are tidied. Most of the {@link Index} still lists rows where they lie, so it counts as incomplete. */
 public record MovedState(RegistryState stored) implements RegistryState {
     /** A state that is moved already, or has nothing to move, stays as it is. */
     public static RegistryState of(RegistryState state) {
@@ -48,7 +47,9 @@ public record MovedState(RegistryState stored) implements RegistryState {
     }
 
     private boolean unmoved(Table<?> table, String prefix) {
-        Moves moves = ModelRows.has(table) ? Moves.stored(stored) : Moves.NONE;
+        Moves moves = ModelRows.has(table) || (table.equals(Table.INDEX) && Index.Versions.have(prefix))
+                ? Moves.stored(stored)
+                : Moves.NONE;
         return moves.isEmpty() || ModelRows.model(table, prefix).filter(model -> !moves.concern(model)).isPresent();
     }
 

@@ -42,7 +42,8 @@ record Catalogs(Random random, List<ModelName> models) {
     }
 
     static Command version(ModelName model, Lineage lineage, Optional<Sha256> request, List<TagText> tags) {
-        return new CatalogCommand.AddVersion(model, Optional.empty(), "", List.of(), new IoSchema(List.of(), List.of()),
+        return new CatalogCommand.AddVersion(model, Optional.empty(), "",
+                request.isPresent() ? List.of() : Town.version(Town.V1).artifacts(), new IoSchema(List.of(), List.of()),
                 lineage, new TreeMap<>(),
                 new Origin(Optional.of("s3://models/1"), Optional.empty(), Optional.empty(), Optional.empty(), request),
                 tags);

@@ -175,6 +175,10 @@ class MovesTest {
                 assertThat(steps.state().all(table, "").equals(whole.state().all(table, ""))).as(table.name()).isTrue();
             }
         }
+        for (String prefix : List.of("", model + "/")) {
+            assertThat(Index.Versions.WITH_FILES.of(steps.state(), prefix).toList())
+                    .isEqualTo(Index.Versions.WITH_FILES.of(whole.state(), prefix).toList());
+        }
         List<String> names = new ArrayList<>(List.of("v1", "v2", "v3"));
         IntStream.range(0, 3).forEach(_ -> names.add(Integer.toString(1 + random.nextInt(45))));
         names.stream().map(name -> Table.key(model, name)).forEach(key -> assertThat(
