@@ -4,6 +4,8 @@ import io.althing.registry.Command;
 import io.althing.registry.CommandRules;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Proposal;
+import io.althing.registry.rules.FirstPolicies;
+import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
@@ -17,8 +19,8 @@ import java.util.function.Supplier;
 
 /**
  * A store that refuses, before they enter the log, commands that cannot be taken now: those a member's build may not know, which would stop
- * it; those that add data while this node's disk is nearly full; those that bring a version to more users while replicas differ. What makes
- * things safer always passes.
+ * it; those that add data while this node's disk is nearly full; those that bring a version to more users while replicas differ; rollouts
+ * before the first policies. What makes things safer always passes.
  */
 public final class Admission extends ForwardingStore {
     private final Conditions conditions;
@@ -43,7 +45,21 @@ public final class Admission extends ForwardingStore {
     @Override
     public CompletableFuture<Receipt> propose(Proposal proposal, Duration deadline) {
         return against(proposal.command()).map(CompletableFuture::<Receipt>failedFuture)
-                .orElseGet(() -> super.propose(proposal, deadline));
+                .orElseGet(() -> proposal.command() instanceof Command.RequestRollout
+                        ? underPolicies(proposal, deadline)
+                        : super.propose(proposal, deadline));
+    }
+
+    /** A cluster never loses its policies, so only a refusal needs a quorum's word. */
+    private CompletableFuture<Receipt> underPolicies(Proposal proposal, Duration deadline) {
+        return read(new Consistency.Local(), FirstPolicies::refusal)
+                .thenCompose(here -> here.value().isEmpty()
+                        ? CompletableFuture.completedFuture(here)
+                        : read(new Consistency.Linearizable(deadline), FirstPolicies::refusal))
+                .thenCompose(now -> now.value().isEmpty()
+                        ? super.propose(proposal, deadline)
+                        : CompletableFuture
+                                .completedFuture(new Receipt(now.index(), Optional.empty(), now.value(), false)));
     }
 
     @Override

@@ -1,0 +1,29 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.PolicyState;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rejection;
+import io.althing.registry.Table;
+import java.util.List;
+import java.util.Optional;
+
+/** No rollout begins before the first policy set is active: until then nobody knows which approvals a region asks for. */
+public final class FirstPolicies {
+    private FirstPolicies() {}
+
+    /** Why no rollout may be requested yet, with the step that is missing. Once it is empty, it stays so. */
+    public static Optional<Rejection> refusal(RegistryState state) {
+        if (state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active() > 0) {
+            return Optional.empty();
+        }
+        List<Region> present = Regions.all(state).stream().filter(region -> Regions.present(state, region)).toList();
+        List<String> missing = new CandidateFiles(state, present).missing();
+        return Optional.of(new Rejection.NotNow("no-policy",
+                "no rollout begins before the regions have agreed on their first policies"
+                        + (missing.isEmpty() ? "; they are voting" : ": " + String.join("; ", missing))
+                        + (state.get(Table.GLOBAL_POLICIES, Table.ONLY).isEmpty()
+                                ? ". To propose it: althing policy propose global.yaml"
+                                : ". Each region's agent proposes its file and votes. To see why one does not: althing policy show")));
+    }
+}
