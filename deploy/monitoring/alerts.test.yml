@@ -114,6 +114,20 @@ tests:
             exp_annotations:
               summary: nearly all feedback on shop at busy-lost names no request or comes too late, while a canary runs
               runbook: "docs/MONITORING.md#althingfeedbackislost"
+  - name: a stable version that degrades and recovers
+    interval: 1m
+    input_series:
+      - {series: 'althing_stable_degraded{instance="a", model="digits", metric="accuracy"}', values: '0 1 1 0'}
+      - {series: 'althing_stable_degraded{instance="a", model="digits", metric="drift"}', values: '0x3'}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: AlthingStableDegraded
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, model: digits, metric: accuracy}
+            exp_annotations:
+              summary: "The stable version of digits at a has got worse: accuracy"
+              runbook: "docs/MONITORING.md#althingstabledegraded"
+      - {eval_time: 3m, alertname: AlthingStableDegraded, exp_alerts: []}
   - name: models that are busy for all, not loaded, busy for a few, and loaded after three minutes
     interval: 15s
     input_series:

@@ -15,6 +15,12 @@ groups:
         annotations:
           summary: A rollback is not confirmed, or its users are not known to have recovered
           runbook: "docs/MONITORING.md#althingrolloutneedsperson"
+      - alert: AlthingStableDegraded
+        expr: althing_stable_degraded == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The stable version of {{ $labels.model }} at {{ $labels.instance }} has got worse: {{ $labels.metric }}"
+          runbook: "docs/MONITORING.md#althingstabledegraded"
       - alert: AlthingCanaryLooksWorse
         expr: althing_log_wealth > 0.5 * althing_log_wealth_bound and althing_log_wealth_bound > 0
         labels: {severity: info}

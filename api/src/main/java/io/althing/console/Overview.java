@@ -1,6 +1,7 @@
 package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.registry.Alarm;
 import io.althing.registry.Alias;
 import io.althing.registry.Clock;
 import io.althing.registry.DeclaredStage;
@@ -101,6 +102,9 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                 .map(region -> lane(state, region, leader, targets, past))
                 .toList();
         List<Need> needs = new ArrayList<>();
+        Alarm.open(state).forEach(
+                alarm -> needs.add(new Need(alarm.words() + ". If that is the new normal: althing alarm accept "
+                        + alarm.model() + " --reason TEXT", "/console/models/" + alarm.model())));
         List<Journey> journeys = new ArrayList<>();
         Clock now = StepGates.clock(state, Instant.now());
         List<Rollout> shown = Rollout.current(state)

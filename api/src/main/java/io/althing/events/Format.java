@@ -8,9 +8,9 @@ public enum Format {
     CLOUDEVENTS,
     /** A line of text for people, as incoming webhooks of Slack and Mattermost take it. */
     SLACK,
-    /** An incident for as long as a rollback goes on, for PagerDuty's Events API 2; the secret is the integration key. */
+    /** An incident for as long as a rollback or an alarm lasts, for PagerDuty's Events API 2; the secret is the integration key. */
     PAGERDUTY,
-    /** An alert for as long as a rollback goes on, for {@code /api/v2/alerts} of a Prometheus Alertmanager. */
+    /** An alert for as long as a rollback or an alarm lasts, for {@code /api/v2/alerts} of a Prometheus Alertmanager. */
     ALERTMANAGER,
     /** Each change as a span, with one for every region that follows it, for {@code /v1/traces} of an OpenTelemetry collector. */
     OPENTELEMETRY,
@@ -20,7 +20,8 @@ public enum Format {
     private static final Set<String> NEWS = Set.of("rollout-requested", "rollout-approved", "rollout-moved",
             "region-rolled-back", "region-cannot-serve", "rollback-vote-settled", "version-quarantined",
             "model-rolled-back", "serving-stopped", "policy-set-activated", "candidate-rejected",
-            "rollouts-frozen", "rollouts-unfrozen", "urgency-requested", "urgency-settled");
+            "rollouts-frozen", "rollouts-unfrozen", "urgency-requested", "urgency-settled", "alarm-raised",
+            "alarm-ended");
 
     /** Whether the receiver may choose events; the others are told of what they are for. */
     boolean choosy() {

@@ -38,11 +38,11 @@ import java.util.stream.Stream;
 /** What receivers are sent for an entry of the audit log. One for each receiver, on one thread. */
 final class WebhookMessages {
     /** An alert that nobody ends ends then. */
-    private static final Duration LONGEST = Duration.ofDays(7);
+    static final Duration LONGEST = Duration.ofDays(7);
     /** An end that lies ahead by Alertmanager's clock does not end an alert: the later of two ends counts then. */
-    private static final Duration CLOCKS_APART = Duration.ofMinutes(1);
+    static final Duration CLOCKS_APART = Duration.ofMinutes(1);
     /** PagerDuty refuses more than 1024 characters. */
-    private static final int LONGEST_SUMMARY = 1_000;
+    static final int LONGEST_SUMMARY = 1_000;
     private static final int KEPT_END = 300;
     /** Of PagerDuty's {@code dedup_key}. */
     private static final int LONGEST_KEY = 255;
@@ -111,9 +111,10 @@ final class WebhookMessages {
         List<JsonNode> bodies = switch (webhook.format()) {
             case CLOUDEVENTS, MLFLOW -> List.of();
             case SLACK -> chat(webhook, auditIndex, entry).stream().toList();
-            case PAGERDUTY ->
-                troubles(auditIndex, entry).flatMap(found -> incidents(found).stream()).toList();
-            case ALERTMANAGER -> troubles(auditIndex, entry).map(this::alerts).toList();
+            case PAGERDUTY -> Stream.concat(troubles(auditIndex, entry).flatMap(found -> incidents(found).stream()),
+                    AlarmMessages.incidents(cluster.get(), codec.read(entry))).toList();
+            case ALERTMANAGER -> Stream.concat(troubles(auditIndex, entry).map(this::alerts),
+                    AlarmMessages.alerts(cluster.get(), codec.read(entry))).toList();
             case OPENTELEMETRY -> List.of(spans.of(auditIndex, entry, subject(auditIndex, entry).words()));
         };
         return IntStream.range(0, bodies.size()).mapToObj(i -> new Letter(id(auditIndex + "." + i), "application/json",
@@ -367,7 +368,7 @@ final class WebhookMessages {
         return escalated ? List.of(begun, resolved) : List.of(begun);
     }
 
-    private static ObjectNode event(String action, String incident) {
+    static ObjectNode event(String action, String incident) {
         String digest = Sha256.of(incident).value();
         return JSON.createObjectNode().put("event_action", action).put("dedup_key", incident.length() <= LONGEST_KEY
                 ? incident

@@ -1,6 +1,7 @@
 package io.althing.page;
 
 import io.althing.registry.BasisPoints;
+import io.althing.registry.Alarm;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Event;
 import io.althing.registry.GitCommit;
@@ -297,6 +298,13 @@ public final class Words {
             case Event.RollbackVoteOpened e -> Optional.of("rollback vote opened"
                     + e.opener().map(Region::value).or(e::calledBy).map(" by "::concat).orElse("")
                     + because(e.reason().orElse("")));
+            case Event.AlarmRaised e -> Optional.of(Alarm.words(e.model(), e.version(), e.region(), e.basis()));
+            case Event.AlarmEnded e -> Optional.of("the " + e.metric().word() + " alarm of " + e.model() + " "
+                    + e.version() + " in " + e.region() + " is over, " + switch (e.end()) {
+                        case RECOVERED -> "since the version is well again";
+                        case REPLACED -> "since the version has lost its users";
+                        case ACCEPTED -> "since a person accepts the new normal";
+                    } + because(e.why()));
             case Event.VoterExcused e -> Optional.of("the vote goes on without " + e.region());
             case Event.RegionAdded e -> Optional.of("region " + e.region() + " added");
             case Event.RegionRemoved e -> Optional.of("region " + e.region() + " removed " + e.why());

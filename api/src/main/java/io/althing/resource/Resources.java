@@ -29,7 +29,7 @@ public final class Resources {
                 new HealthResource(api),
                 new ModelResource(api), new VersionResource(), new AliasResource(), new RegionResource(api),
                 new TokenResource(api), new FreezeResource(api), new SegmentResource(), new FeatureSetResource(),
-                new PolicyResource(), new RolloutResource(), new RollbackVoteResource(),
+                new AlarmResource(), new PolicyResource(), new RolloutResource(), new RollbackVoteResource(),
                 new HistoryResource(api, history),
                 new AuditResource(audit.search()), new AgentResource(agents, api.store(), api.region()),
                 new ConsoleResource(api, audit.search(), agents),

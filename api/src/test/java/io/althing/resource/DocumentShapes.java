@@ -8,7 +8,9 @@ import io.althing.registry.Alias;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Command;
 import io.althing.registry.Conflict;
+import io.althing.registry.AcceptAlarms;
 import io.althing.registry.Freeze;
+import io.althing.registry.ReportAlarm;
 import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Genesis;
 import io.althing.registry.GlobalPolicyFile;
@@ -94,6 +96,8 @@ final class DocumentShapes {
         all.put("RollbackModelRequest", records.object(Command.RollbackModel.class, Set.of("model"), NONE));
         all.put("StopServingRequest", records.object(Command.StopServing.class, Set.of("model"), NONE));
         all.put("ReportUnservableRequest", records.object(Command.ReportUnservable.class, Set.of("region"), NONE));
+        all.put("ReportAlarmRequest", records.object(ReportAlarm.class, Set.of("region"), NONE));
+        all.put("AcceptAlarmsRequest", records.object(AcceptAlarms.class, Set.of("model"), NONE));
         all.put("ReportActualRequest", records.object(Command.ReportActual.class, Set.of("region"), NONE));
         all.put("ProposeRegionPolicyRequest", records.object(Command.ProposeRegionPolicy.class, NONE, NONE));
         all.put("ProposeGlobalPolicyRequest", records.object(Command.ProposeGlobalPolicy.class, NONE, NONE));

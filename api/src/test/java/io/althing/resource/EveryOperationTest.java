@@ -16,6 +16,8 @@ import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.Alarm;
+import io.althing.registry.ReportAlarm;
 import io.althing.registry.Town;
 import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
@@ -201,6 +203,12 @@ class EveryOperationTest {
     private String startCanary() {
         String id = request("v2");
         advance(id, Town.AP);
+        ok(region.as(Town.agent(Town.US)).post("/v1/regions/us-east/alarms", body(new ReportAlarm(Town.DIGITS, Town.US,
+                Town.V1, Alarm.Metric.ACCURACY, true, 0, "12 of 12 labels are wrong", Town.signed(Town.US)), "region")),
+                200);
+        assertThat(ok(olga().get("/v1/alarms"), 200).json().getJsonArray("items")).hasSize(1);
+        assertThat(ok(olga().post(MODEL + "/alarms/accept", "{\"reason\": \"new users\"}"), 200).json()
+                .getJsonArray("items")).isEmpty();
         ok(olga().post("/v1/feature-sets/clicks:12/serve", "{}"), 200);
         ok(olga().post("/v1/feature-sets/clicks:12/withdraw", "{\"regions\": [\"eu-west\"]}"), 200);
         assertThat(ok(olga().get("/v1/feature-sets"), 200).json().getJsonArray("items")).hasSize(2);

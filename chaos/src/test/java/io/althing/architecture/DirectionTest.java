@@ -33,6 +33,11 @@ class DirectionTest {
                     "com.amazon.randomcutforest.."));
 
     @ArchTest
+    static final ArchRule the_watch_is_pure = classes().that().resideInAPackage("io.althing.watch..").should()
+            .onlyDependOnClassesThat(resideInAnyPackage("io.althing.watch..", "io.althing.canary..", REGISTRY,
+                    "java.lang..", "java.util..", "java.time..", "org.jspecify.annotations.."));
+
+    @ArchTest
     static final ArchRule the_planner_is_pure = classes().that().resideInAPackage("io.althing.planner..").should()
             .onlyDependOnClassesThat(resideInAnyPackage("io.althing.planner..", REGISTRY, "java..",
                     "org.apache.commons.math3..", "org.jspecify.annotations.."));
@@ -40,7 +45,7 @@ class DirectionTest {
     @ArchTest
     static final ArchRule pure_packages_read_no_clock_and_draw_no_randomness = noClasses().that()
             .resideInAnyPackage(REGISTRY, "io.althing.canary..", "io.althing.planner..", "io.althing.audit..",
-                    "io.althing.codec..")
+                    "io.althing.codec..", "io.althing.watch..")
             .should().callMethod(java.time.Instant.class, "now").orShould().callMethod(System.class, "nanoTime")
             .orShould()
             .callMethod(System.class, "currentTimeMillis").orShould().callMethod(java.util.UUID.class, "randomUUID")

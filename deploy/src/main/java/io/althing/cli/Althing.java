@@ -55,7 +55,7 @@ public final class Althing {
             ArtifactCommands.class, AliasCommands.class, SegmentCommands.class, MoveCommands.Import.class,
             MoveCommands.Export.class,
             RolloutCommands.class, FreezeCommand.class, UnfreezeCommand.class, RollbackCommand.class,
-            FeatureCommands.class, VoteCommands.class, PolicyCommands.class,
+            AlarmCommands.class, FeatureCommands.class, VoteCommands.class, PolicyCommands.class,
             RegionCommands.class, CanaryCommands.class,
             AuditCommand.class, ClusterCommands.class, BackupCommands.class, RestoreCommand.class, RecoverCommand.class,
             CertsCommands.class, TokenCommands.class, NodeCommand.class,

@@ -11,6 +11,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.TextTable;
 import io.althing.client.UserError;
+import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "status", description = "Show every region's node, leader, lag and what it serves. Exit code 0 if every region answers and has a leader.")
+@Command(name = "status", description = "Show every region's node, leader, lag and what it serves, with freezes and alarms. Exit code 0 if every region answers and has a leader.")
 final class StatusCommand implements Callable<Integer> {
     private static final int SERVER_ERRORS = 500;
     private static final Duration LATE = Duration.ofSeconds(2);
@@ -56,7 +58,8 @@ final class StatusCommand implements Callable<Integer> {
                 throw new UserError(ExitCode.UNREACHABLE, "no region can be reached; is the cluster running?");
             }
             serving(client.asking(answered));
-            freezes(client.asking(answered));
+            list(client.asking(answered), FreezeCommand.PATH, FreezeCommand::print);
+            list(client.asking(answered), AlarmCommands.PATH, AlarmCommands::print);
         }
         cluster.out().flush();
         return answered.isEmpty() ? ExitCode.UNREACHABLE : well ? ExitCode.OK : ExitCode.REFUSED;
@@ -176,13 +179,12 @@ final class StatusCommand implements Callable<Integer> {
         return status.hasNonNull("leader") ? "follower" : "no leader";
     }
 
-    private void freezes(ApiClient client) {
+    private void list(ApiClient client, String path, BiConsumer<JsonNode, PrintWriter> print) {
         try {
             // if all regions are out of date, that has just been told
-            FreezeCommand.print(client.newest(ApiRequest.get(FreezeCommand.PATH + "?consistency=local")).json(),
-                    cluster.out());
+            print.accept(client.newest(ApiRequest.get(path + "?consistency=local")).json(), cluster.out());
         } catch (ApiProblemException e) {
-            // a node of an earlier build has no freezes, and any other refusal has just been told
+            // a node of an earlier build has no such list, and any other refusal has just been told
         }
     }
 

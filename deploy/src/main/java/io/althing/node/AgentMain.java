@@ -10,6 +10,9 @@ import io.althing.agent.RegionAgent;
 import io.althing.agent.Signer;
 import io.althing.agent.StatusPage;
 import io.althing.agent.VersionHost;
+import io.althing.agent.alarm.AlarmLoop;
+import io.althing.agent.alarm.Alarms;
+import io.althing.agent.alarm.ScrapedRequests;
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalDamagedException;
 import io.althing.agent.link.HttpRegistryLink;
@@ -36,6 +39,7 @@ import io.althing.telemetry.PrometheusSource;
 import io.althing.telemetry.RequestHeaders;
 import io.althing.telemetry.Telemetry;
 import io.althing.telemetry.TrafficMeters;
+import io.althing.telemetry.Watches;
 import io.althing.web.Http;
 import io.althing.web.NodeTrust;
 import io.althing.web.Peers;
@@ -123,6 +127,8 @@ public final class AgentMain implements AutoCloseable {
         var meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         TrafficMeters.label(meters, new Region(config.region()));
         var telemetry = new Telemetry(LABELS, System::nanoTime);
+        var watches = new Watches(meters, Clock.systemUTC());
+        telemetry.labelsTo(watches);
         Vertx vertx = Vertx.vertx();
         closeStack.push(() -> vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE.toMillis(),
                 TimeUnit.MILLISECONDS));
@@ -130,7 +136,7 @@ public final class AgentMain implements AutoCloseable {
                 gateway(config, revoked),
                 new GatewayParts(vertx, closeStack.push(runtime(config)),
                         FileFenceStore.open(data.resolve("fences")),
-                        telemetry.and(new TrafficMeters(meters)), telemetry, GatewayParts.Chance.system(),
+                        watches.and(telemetry).and(new TrafficMeters(meters)), telemetry, GatewayParts.Chance.system(),
                         Optional.of(meters::scrape))));
 
         var nodes = closeStack.push(new KnownNodes(
@@ -152,6 +158,11 @@ public final class AgentMain implements AutoCloseable {
                         AgentClock.system(),
                         background)));
         AgentMeters.register(meters, agent::status);
+        closeStack.push(new AlarmLoop(new Alarms(watches, data.resolve("watches"), meters),
+                new AlarmLoop.Voice(link, signer, config.name(), journal.id()), agent::view))
+                .start(router.isPresent() && config.prometheus().isPresent()
+                        ? Optional.of(new ScrapedRequests(source(config, cluster), watches))
+                        : Optional.empty());
         gateway.page("/status", () -> agent.status().map(StatusPage::json).orElse("{}"));
         agent.start();
         gateway.start();
@@ -229,19 +240,24 @@ public final class AgentMain implements AutoCloseable {
         if (config.prometheus().isEmpty()) {
             return own;
         }
-        HttpClient http = Http.client(PATIENCE);
-        closeStack.push(http::shutdownNow);
-        PrometheusSource.Settings settings = config.prometheus().get().settings().in(new Region(config.region()));
         LOG.info("canaries are analysed with the requests, errors and latencies of Prometheus at {}",
-                settings.server());
-        var source = new PrometheusSource(settings, http, Clock.systemUTC(), config.prometheus().get().delay(),
-                headers(config.prometheus().get()));
-        var _ = cluster.thenAccept(source::within);
-        return new PrometheusObservations(new PrometheusObservations.Parts(own, source,
+                config.prometheus().get().settings().server());
+        return new PrometheusObservations(new PrometheusObservations.Parts(own, source(config, cluster),
                 routedElsewhere
                         ? Observations.Counting.REQUESTS
                         : Observations.Counting.REQUESTS_OF_KNOWN_UNITS,
                 AgentClock.system(), background));
+    }
+
+    /** A source remembers what its reader has seen, so each reader has its own. */
+    private PrometheusSource source(AgentConfig config, CompletableFuture<String> cluster) throws ConfigException {
+        AgentConfig.Prometheus prometheus = config.prometheus().orElseThrow();
+        HttpClient http = Http.client(PATIENCE);
+        closeStack.push(http::shutdownNow);
+        var source = new PrometheusSource(prometheus.settings().in(new Region(config.region())), http,
+                Clock.systemUTC(), prometheus.delay(), headers(prometheus));
+        var _ = cluster.thenAccept(source::within);
+        return source;
     }
 
     private static Optional<TrafficRouter> router(AgentConfig config, Path data) throws IOException {

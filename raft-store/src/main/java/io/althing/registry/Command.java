@@ -34,6 +34,8 @@ public sealed interface Command {
 
     sealed interface OfNodes extends Command permits RecordActivity {}
 
+    sealed interface OfAlarms extends Command permits ReportAlarm, AcceptAlarms {}
+
     sealed interface OfFreezes extends Command permits FreezeRollouts, UnfreezeRollouts {}
 
     /** The cluster's first act, at the {@link FeatureLevel} that the builds of all seeds know; at the first if none is given. */

@@ -62,6 +62,25 @@ public sealed interface Event {
     record LocalRollbackReported(RolloutId rollout, Region region, LocalRollback rollback, List<Region> conflicts,
             Signature signature) implements Event {}
 
+    /** What becomes of an {@link Alarm}. */
+    sealed interface OfAlarm extends Event {
+        ModelName model();
+
+        Region region();
+
+        VersionId version();
+
+        Alarm.Metric metric();
+    }
+
+    /** @param revision of the alarm before; 0 if there was none */
+    record AlarmRaised(ModelName model, Region region, VersionId version, Alarm.Metric metric, String basis,
+            long revision, Signature signature) implements OfAlarm {}
+
+    /** @param signature by the region's key, if the region ended it */
+    record AlarmEnded(ModelName model, Region region, VersionId version, Alarm.Metric metric, Alarm.End end, String why,
+            long revision, Optional<Signature> signature) implements OfAlarm {}
+
     record TokenIssued(AccessToken token) implements Event {}
 
     record TokenRevoked(Sha256 sha256, String holder) implements Event {}

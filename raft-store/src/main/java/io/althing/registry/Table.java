@@ -45,6 +45,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
     public static final Table<JournalMark> REPORTED_JOURNALS = audited("reported-journal", JournalMark.class);
     public static final Table<Leftover> LEFTOVERS = audited("leftover", Leftover.class);
     public static final Table<LastRollback> LAST_ROLLBACKS = audited("last-rollback", LastRollback.class);
+    public static final Table<Alarm> ALARMS = audited("alarm", Alarm.class);
     public static final Table<Excuse> EXCUSES = audited("excuse", Excuse.class);
     public static final Table<Freeze> FREEZES = audited("freeze", Freeze.class);
     public static final Table<Question> QUESTIONS = audited("question", Question.class);
@@ -86,7 +87,7 @@ public record Table<T>(String name, Class<T> type, boolean audited) {
 
     /** Every table, in the order of their names in the store. */
     public static List<Table<?>> all() {
-        return List.of(ACTIVE_ROLLOUTS, AGENTS, ALIASES, ROLLBACK_VOTES, BLOBS, CLOCK, DELIVERIES, DEADLINES,
+        return List.of(ACTIVE_ROLLOUTS, AGENTS, ALARMS, ALIASES, ROLLBACK_VOTES, BLOBS, CLOCK, DELIVERIES, DEADLINES,
                 DEADLINE_OF, DEPENDENTS,
                 POLICY_SETS,
                 EXCUSES, FEATURE_LEVEL, FEATURE_SETS, FILES, FORMER_VERSIONS, FREEZES,

@@ -11,6 +11,7 @@ import io.althing.registry.Actor;
 import io.althing.registry.AliasName;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
+import io.althing.registry.AlarmStoryTest;
 import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Finding;
@@ -214,7 +215,8 @@ class AuditReplayTest {
         return List.of(UrgentStoryTest.told(), aGoodVersion(), aBadVersion(), anUndecidedRollbackVoteAndTheRedButton(),
                 policiesRefusedAndPausesPassed(), aVersionThatCannotBeLoadedAndOneThatFailedAndServesAgain(),
                 aClosedWindowAndAnAnalysisWithoutResult(), anUpgrade(), regionsThatComeAndGo(), aRestore(),
-                aFreezeAndTwoAnswers(), LineageStoryTest.told(), CatalogStory.told(), SegmentStory.told());
+                aFreezeAndTwoAnswers(), AlarmStoryTest.told(), LineageStoryTest.told(), CatalogStory.told(),
+                SegmentStory.told());
     }
 
     private static Town aFreezeAndTwoAnswers() {

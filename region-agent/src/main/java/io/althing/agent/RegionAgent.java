@@ -64,6 +64,7 @@ public final class RegionAgent implements AutoCloseable {
     private long notedAt;
     private long watchedAt;
     private volatile Optional<AgentStatus> status = Optional.empty();
+    private volatile Optional<RegionView> latestView = Optional.empty();
     private volatile Runnable waker = () -> {};
     private volatile Optional<ScheduledExecutorService> thread = Optional.empty();
 
@@ -125,6 +126,7 @@ public final class RegionAgent implements AutoCloseable {
     public void tick() {
         AgentTime now = parts.clock().now();
         retries.always("reading the policy file", now, () -> settled &= !policy.refresh(now));
+        latestView = session.view();
         retries.always("writing the journal", now, parts.journal()::flush);
         settled &= !hear(now);
         retries.attempt("asking the registry", now, () -> session.askIfDue(now, settled));
@@ -347,6 +349,11 @@ public final class RegionAgent implements AutoCloseable {
     /** How the agent stands, as of the last pass that had something to look at; empty before the first. Any thread. */
     public Optional<AgentStatus> status() {
         return status;
+    }
+
+    /** The registry's view as of the last pass. Any thread. */
+    public Optional<RegionView> view() {
+        return latestView;
     }
 
     /** Stops the agent's thread; serving goes on. */

@@ -293,6 +293,10 @@ public final class FeedbackJoin {
         return Optional.ofNullable(index.find(key)).map(request -> request.assignedAt);
     }
 
+    synchronized Optional<JoinedRequest> find(FeedbackSink.Key key) {
+        return Optional.ofNullable(index.find(key));
+    }
+
     /** Takes a label. */
     public synchronized Fate label(FeedbackSink.Key key, String label, long now) {
         judgeOld(now);

@@ -46,6 +46,8 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
     /** When each model's latest step or recovery began. */
     private final Map<ModelName, Long> began = new ConcurrentHashMap<>();
 
+    private volatile Optional<Watches> lasting = Optional.empty();
+
     private record Trial(ModelName model, RolloutId rollout) {}
 
     /**
@@ -144,13 +146,30 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
         watchOf(feedback.model()).ifPresent(watch -> watch.counts().label(feedback));
         FeedbackJoin join = joins.get(feedback.model());
         if (join == null) {
-            return Fate.UNKNOWN;
+            return feedback.label().map(label -> watched(feedback, label, Fate.UNKNOWN)).orElse(Fate.UNKNOWN);
         }
         Optional<Fate> outcome = feedback.values().isEmpty()
                 ? Optional.empty()
                 : Optional.of(join.outcome(feedback.key(), feedback.values(), feedback.givesWay(), now()));
-        return feedback.label().map(label -> join.label(feedback.key(), label, nanoClock.getAsLong())).or(() -> outcome)
-                .orElse(Fate.UNKNOWN);
+        return feedback.label().map(label -> watched(feedback, label, join.label(feedback.key(), label, now())))
+                .or(() -> outcome).orElse(Fate.UNKNOWN);
+    }
+
+    /** From now on the versions' watches get the labels too, however late they are. */
+    public void labelsTo(Watches given) {
+        lasting = Optional.of(given);
+    }
+
+    /** The watches may remember a request that the join has forgotten. */
+    private Fate watched(Feedback feedback, String label, Fate fate) {
+        if (fate == Fate.UNKNOWN) {
+            return lasting.map(to -> to.unjoined(feedback.model(), feedback.key(), label)).orElse(fate);
+        }
+        if (fate == Fate.JOINED || fate == Fate.LATE) {
+            lasting.ifPresent(to -> join(feedback.model()).find(feedback.key()).ifPresent(request -> to
+                    .joined(feedback.model(), request.prediction, now() - request.assignedAt, label)));
+        }
+        return fate;
     }
 
     /** How many requests a second the model got of late, those of testers left out. */

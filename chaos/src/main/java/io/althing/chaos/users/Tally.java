@@ -7,19 +7,18 @@ import io.althing.registry.Rollout;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apache.commons.math3.distribution.BetaDistribution;
 
 /** What many lives amount to. */
 final class Tally {
     /** At most this share of harmless rollouts may be rolled back. */
     private static final double PROMISED = 0.01;
-    private static final double TAIL = 0.025;
+    private static final double PROMISED_PAUSES = 0.02;
 
     private final List<UserLife.Outcome> broken = new ArrayList<>();
     private final List<UserLife.Outcome> wronglyBack = new ArrayList<>();
+    private final List<UserLife.Outcome> wronglyPaused = new ArrayList<>();
     private final Map<String, Harm> harms = new TreeMap<>();
     private long lives;
     private long requests;
@@ -38,6 +37,7 @@ final class Tally {
             broken.add(life);
         } else if (life.plan().next().harmless()) {
             harmless++;
+            life.asked().ifPresent(_ -> wronglyPaused.add(life));
             if (life.rolledBack()) {
                 wronglyBack.add(life);
             }
@@ -52,26 +52,22 @@ final class Tally {
         }
     }
 
-    /** The two-sided 95 % Clopper–Pearson interval. */
-    private double least() {
-        long hits = wronglyBack.size();
-        return hits == 0
-                ? 0
-                : new BetaDistribution(null, hits, harmless - hits + 1.0)
-                        .inverseCumulativeProbability(TAIL);
+    private Rate back() {
+        return new Rate(wronglyBack.size(), harmless, PROMISED);
     }
 
-    private double most() {
-        long hits = wronglyBack.size();
-        return hits >= harmless
-                ? 1
-                : new BetaDistribution(null, hits + 1.0, harmless - hits)
-                        .inverseCumulativeProbability(1 - TAIL);
+    private Rate paused() {
+        return new Rate(wronglyPaused.size(), harmless, PROMISED_PAUSES);
     }
 
-    /** Whether every promise was kept; the one on harmless rollouts counts as broken once that is sure. */
+    /** Whether every promise was kept. */
     boolean kept() {
-        return broken.isEmpty() && least() <= PROMISED;
+        return broken.isEmpty() && back().kept() && paused().kept();
+    }
+
+    /** The same where lives are rough: a flood or a brownout may well need a person. */
+    boolean keptRoughly() {
+        return broken.isEmpty() && back().kept();
     }
 
     void text(PrintWriter out) {
@@ -82,8 +78,11 @@ final class Tally {
         });
         wronglyBack.forEach(life -> out.printf("seed %d, harmless and rolled back: %s%n  %s%n", life.seed(),
                 life.plan().words(), life.why()));
+        wronglyPaused.forEach(life -> out.printf("seed %d, harmless and paused: %s%n  %s%n", life.seed(),
+                life.plan().words(), life.asked().orElseThrow()));
         out.printf("%d lives, %d requests; %d broke a promise%n", lives, requests, broken.size());
         out.println(harmless());
+        out.println(paused().words("harmless rollouts paused for a person"));
         harms.forEach((name, harm) -> out.printf(
                 "%s: %d rolled back, %d not; users who met the version: half of the rollouts at most %d, nine of ten at most %d%n",
                 name, harm.met.size(), harm.missed, quantile(harm, 0.5), quantile(harm, 0.9)));
@@ -91,10 +90,7 @@ final class Tally {
 
     /** How many harmless rollouts were rolled back. */
     String harmless() {
-        return String.format(Locale.ROOT,
-                "%d of %d harmless rollouts rolled back: %.2f %% (95 %% interval %.2f to %.2f %%), promised: at most 1 %%",
-                wronglyBack.size(), harmless, 100.0 * wronglyBack.size() / Math.max(1, harmless), 100 * least(),
-                100 * most());
+        return back().words("harmless rollouts rolled back");
     }
 
     private static long quantile(Harm harm, double share) {
@@ -107,7 +103,8 @@ final class Tally {
     ObjectNode json() {
         ObjectNode report = JsonNodes.object().put("lives", lives).put("requests", requests)
                 .put("harmless", harmless).put("harmlessRolledBack", wronglyBack.size())
-                .put("harmlessRolledBackAtLeast", least()).put("harmlessRolledBackAtMost", most());
+                .put("harmlessRolledBackAtLeast", back().least()).put("harmlessRolledBackAtMost", back().most())
+                .put("harmlessPaused", wronglyPaused.size()).put("harmlessPausedAtMost", paused().most());
         ArrayNode seeds = report.putArray("harmlessRolledBackSeeds");
         wronglyBack.forEach(life -> seeds.add(life.seed()));
         ObjectNode found = report.putObject("harmful");

@@ -27,6 +27,9 @@ final class UserLife {
     /** After a rollback users are watched for ten seconds. */
     private static final long WATCHED = 60 * SECOND;
 
+    /** The reason of a pause that a person asks for. */
+    private static final String LUNCH = "lunch";
+
     private final Agenda agenda = new Agenda();
     private final Breaches breaches = new Breaches(agenda);
     private final Plan plan;
@@ -40,6 +43,7 @@ final class UserLife {
     private long backSince = Long.MAX_VALUE;
     private boolean over;
     private String found = "";
+    private Optional<String> asked = Optional.empty();
 
     /**
      * What became of a life.
@@ -47,10 +51,11 @@ final class UserLife {
      * @param end the rollout's last state
      * @param why in the product's words
      * @param met users who were given to the new version
+     * @param asked why the product first paused the rollout for a person, if it did
      * @param story what an operator read, and when
      */
     record Outcome(long seed, Plan plan, Rollout.State end, String why, long seconds, long requests, long met,
-            List<String> story, String fingerprint, Optional<Breach> breach) {
+            Optional<String> asked, List<String> story, String fingerprint, Optional<Breach> breach) {
         /** Whether the product took the version back by itself. */
         boolean rolledBack() {
             return back(end) && end != Rollout.State.ABORTED;
@@ -111,7 +116,7 @@ final class UserLife {
         return new Outcome(seed, plan, last.map(Rollout::state).orElse(Rollout.State.ABORTED),
                 last.map(Rollout::why).orElse("never began") + "; last finding " + found,
                 (agenda.now() - begun) / SECOND, account.requests(),
-                account.met(), operator.story(), agenda.fingerprint(), first());
+                account.met(), asked, operator.story(), agenda.fingerprint(), first());
     }
 
     private Optional<Breach> first() {
@@ -136,7 +141,7 @@ final class UserLife {
                 agenda.after(surge.seconds() * SECOND, "calm", () -> crowd.surge(1));
             }
             case Mishap.Pause pause -> {
-                operator.types(new Command.PauseRollout(id, "lunch"));
+                operator.types(new Command.PauseRollout(id, LUNCH));
                 agenda.after(pause.seconds() * SECOND, "resume",
                         () -> operator.types(new Command.ResumeRollout(id, "after lunch")));
             }
@@ -156,6 +161,8 @@ final class UserLife {
         agenda.after(SECOND, "watch", () -> {
             Optional<Rollout> rollout = operator.rollout();
             rollout.ifPresent(r -> account.read(r.why()));
+            asked = asked.or(() -> rollout.filter(r -> r.state() == Rollout.State.PAUSED).map(Rollout::why)
+                    .filter(why -> !why.contains(LUNCH)));
             over = first().isPresent() || rollout.filter(r -> r.state().ended()).isPresent()
                     || agenda.now() - backSince > WATCHED;
             if (rollout.filter(r -> back(r.state())).isPresent()) {

@@ -13,7 +13,7 @@ public final class UserLives {
     public Optional<Breach> broken(long seed) {
         UserLife.Outcome life = UserLife.rough(seed, library);
         tally.add(life);
-        return life.breach().or(() -> tally.kept()
+        return life.breach().or(() -> tally.keptRoughly()
                 ? Optional.empty()
                 : Optional.of(new Breach("harmless-rollouts-go-on", tally.harmless(), life.seconds() * 1000)));
     }

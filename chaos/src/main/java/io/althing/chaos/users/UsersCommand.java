@@ -27,43 +27,57 @@ public final class UsersCommand implements Callable<Integer> {
     @Option(names = "--rough", description = "add to each life a flood of users, or a time in which both versions fail most requests")
     private boolean rough;
 
+    @Option(names = "--after-rollout", description = "live only what follows the rollouts: probation and the lasting watch")
+    private boolean afterRollout;
+
+    @Option(names = "--watched", paramLabel = "N", defaultValue = ""
+            + Afterlives.USUAL_REQUESTS, description = "requests to each unchanged version under the lasting watch (default: ${DEFAULT-VALUE})")
+    private long watched = Afterlives.USUAL_REQUESTS;
+
     @Mixin
     private Output output = new Output();
 
     @Override
     public Integer call() {
-        if (lives <= 0) {
-            throw UserError.usage("--lives must be above 0");
+        if (lives <= 0 || watched <= 0) {
+            throw UserError.usage("--lives and --watched must be above 0");
         }
         QuietLogs.logs();
         var tally = new Tally();
-        seed.ifPresentOrElse(one -> tell(one, tally), () -> many(tally));
-        output.print(tally::json, tally::text);
-        return tally.kept() ? ExitCode.OK : ExitCode.REFUSED;
+        var afterlives = new Afterlives(watched);
+        var library = new Library();
+        long first = seed.orElse(from);
+        long all = seed.isPresent() ? 1 : lives;
+        long told = System.nanoTime();
+        for (long lived = 0; lived < all; lived++) {
+            if (!afterRollout) {
+                tally.add(live(first + lived, library));
+            }
+            afterlives.live(first + lived);
+            if (System.nanoTime() - told > PROGRESS) {
+                told = System.nanoTime();
+                output.progress("%d of %d lives".formatted(lived + 1, all));
+            }
+        }
+        output.print(() -> tally.json().set("afterRollout", afterlives.json()), out -> {
+            if (!afterRollout) {
+                tally.text(out);
+            }
+            afterlives.text(out);
+        });
+        return (rough ? tally.keptRoughly() : tally.kept()) && afterlives.broken().isEmpty()
+                ? ExitCode.OK
+                : ExitCode.REFUSED;
     }
 
     private UserLife.Outcome live(long one, Library library) {
-        return rough ? UserLife.rough(one, library) : UserLife.of(one, library);
-    }
-
-    private void many(Tally tally) {
-        var library = new Library();
-        long told = System.nanoTime();
-        for (long one = from; one < from + lives; one++) {
-            tally.add(live(one, library));
-            if (System.nanoTime() - told > PROGRESS) {
-                told = System.nanoTime();
-                output.progress("%d of %d lives".formatted(one - from + 1, lives));
-            }
+        UserLife.Outcome life = rough ? UserLife.rough(one, library) : UserLife.of(one, library);
+        if (seed.isPresent()) {
+            output.progress(life.plan().words());
+            life.story().forEach(output::progress);
+            output.progress("%s after %d s: %s; fingerprint %s".formatted(life.end(), life.seconds(), life.why(),
+                    life.fingerprint()));
         }
-    }
-
-    private void tell(long one, Tally tally) {
-        UserLife.Outcome life = live(one, new Library());
-        output.progress(life.plan().words());
-        life.story().forEach(output::progress);
-        output.progress("%s after %d s: %s; fingerprint %s".formatted(life.end(), life.seconds(), life.why(),
-                life.fingerprint()));
-        tally.add(life);
+        return life;
     }
 }

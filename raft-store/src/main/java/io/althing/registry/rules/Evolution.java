@@ -28,7 +28,10 @@ final class Evolution {
     private Evolution() {}
 
     static void apply(Draft draft, Event event, Applied at) {
+        Alarms.evolve(draft, event, at);
         switch (event) {
+            case Event.OfAlarm _ -> {
+            }
             case Event.ClusterFormed e -> formed(draft, e, at);
             case Event.MembershipChanged e -> membership(draft, e, at);
             case Event.FeatureLevelRaised e -> raised(draft, e, at);

@@ -26,7 +26,11 @@ public final class ModelPolicies {
     private ModelPolicies() {}
 
     public static RegionPolicy of(RegistryState state, long policySet, Region region, ModelName model) {
-        RegionPolicy all = Policies.region(state, policySet, region);
+        return of(state, Policies.region(state, policySet, region), model);
+    }
+
+    /** The one of the region's policies that is for the model. */
+    static RegionPolicy of(RegistryState state, RegionPolicy all, ModelName model) {
         return at(all, choice(state, all, model));
     }
 

@@ -83,7 +83,8 @@ public record RegionView(Region region, String clusterId, long index, long agree
      * @param journals how far the rollbacks of each of the region's journals are in the log
      * @param agents empty if no agent of the region has a name
      */
-    public record Reports(Optional<String> heartbeat, List<JournalMark> journals, Optional<RegionAgents> agents) {
+    public record Reports(Optional<String> heartbeat, List<JournalMark> journals, Optional<RegionAgents> agents,
+            Optional<WatchView> watch) {
         public Reports {
             journals = List.copyOf(journals);
         }
@@ -159,7 +160,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
                         ? Optional.empty()
                         : Optional.of(new Reports(Silence.heartbeatDue(state, region),
                                 state.all(Table.REPORTED_JOURNALS, region + "/"),
-                                state.get(Table.AGENTS, region.value()))),
+                                state.get(Table.AGENTS, region.value()), WatchView.of(state, region, targets))),
                 segments(state, targets), WantedFiles.of(state, targets, back));
     }
 

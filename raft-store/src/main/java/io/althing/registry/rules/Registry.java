@@ -136,8 +136,8 @@ public final class Registry {
     }
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
-        return Pointers.after(context,
-                GovernedAlias.after(context, SegmentRollbacks.after(context, RolloutEnd.after(context, outcome))));
+        Outcome ended = SegmentRollbacks.after(context, RolloutEnd.after(context, outcome));
+        return Alarms.after(context, Pointers.after(context, GovernedAlias.after(context, ended)));
     }
 
     private static Outcome dispatch(DecisionContext context, Command command) {
@@ -146,6 +146,7 @@ public final class Registry {
             case Command.OfModel c -> ModelDecisions.decide(context, c);
             case Command.OfCatalog c -> CatalogDecisions.decide(context, c);
             case Command.OfPolicies c -> PolicyDecisions.decide(context, c);
+            case Command.OfAlarms c -> Alarms.decide(context, c);
             case Command.OfPresence c -> RegionDecisions.decide(context, c);
             case RecordActivity c ->
                 DecisionContext.accept(c.activities().stream().<Event>map(Activity::event).toList());

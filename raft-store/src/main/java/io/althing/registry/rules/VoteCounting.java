@@ -66,11 +66,7 @@ public final class VoteCounting {
                 + (silence == GlobalPolicy.OnSilence.KEEP ? silentVotes : 0);
         int abstain = weight(rules, regions(votes, Vote.Choice.ABSTAIN));
         int total = weight(rules, rollbackVote.voters());
-        int needed = Math.max(1, rules.needed().map(n -> Math.min(n, total)).orElseGet(() -> switch (rules.quorum()) {
-            case ALL -> total;
-            case MAJORITY -> total / 2 + 1;
-            case ANY -> 1;
-        }));
+        int needed = needed(rules, total);
         Optional<LogWealth> combined = combined(level, rules, rollbackVote, votes);
         String votesOf = rollback + " of " + total + " votes for rollback, " + needed + " needed";
         boolean vetoKeeps = level >= FeatureLevel.RULES;
@@ -153,6 +149,21 @@ public final class VoteCounting {
     private static String tooFew(GlobalPolicy.RollbackVoteRules rules, List<Vote> votes) {
         return "; by untrustedRegions, " + (rules.untrustedRegions() + 1) + " regions must vote for it themselves, and "
                 + regions(votes, Vote.Choice.ROLLBACK).size() + " did";
+    }
+
+    /** Whether the votes of these regions decide for a rollback, if the other voters are against it. */
+    static boolean carried(GlobalPolicy.RollbackVoteRules rules, List<Region> voters, List<Region> inFavour) {
+        return weight(rules, inFavour) >= needed(rules, weight(rules, voters))
+                && inFavour.size() > rules.untrustedRegions()
+                && rules.veto().stream().filter(voters::contains).allMatch(inFavour::contains);
+    }
+
+    private static int needed(GlobalPolicy.RollbackVoteRules rules, int total) {
+        return Math.max(1, rules.needed().map(n -> Math.min(n, total)).orElseGet(() -> switch (rules.quorum()) {
+            case ALL -> total;
+            case MAJORITY -> total / 2 + 1;
+            case ANY -> 1;
+        }));
     }
 
     private static int weight(GlobalPolicy.RollbackVoteRules rules, List<Region> regions) {

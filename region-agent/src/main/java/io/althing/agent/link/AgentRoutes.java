@@ -6,6 +6,7 @@ import io.althing.codec.RecordJson;
 import io.althing.registry.Blob;
 import io.althing.registry.Command;
 import io.althing.registry.Region;
+import io.althing.registry.ReportAlarm;
 import io.althing.registry.RolloutId;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,6 +26,7 @@ final class AgentRoutes {
             case Command.ReportActual c -> ofRegion(json, c, c.region(), "actual");
             case Command.ReportUnservable c -> ofRegion(json, c, c.region(), "unservable");
             case Command.ReportLocalRollback c -> ofRegion(json, c, c.region(), "local-rollbacks");
+            case ReportAlarm c -> ofRegion(json, c, c.region(), "alarms");
             case Command.ReportAgent c -> ofRegion(json, c, c.region(), "roll-call");
             case Command.SendHeartbeat c -> post("/v1/regions/" + c.region() + "/heartbeat", Blob.of(new byte[0]));
             case Command.ReportStepPassed c -> ofRollout(json, c, c.rollout(), c.region(), "passed");

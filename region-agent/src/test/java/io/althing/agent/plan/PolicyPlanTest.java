@@ -111,8 +111,8 @@ class PolicyPlanTest {
                 changed.isEmpty() ? Optional.empty() : Optional.of(candidate),
                 Stream.concat(Stream.of(own.policy()), changed.stream()).toList(), known,
                 Policies.builtInGlobal(List.of(AP, EU, US)), new TreeMap<>(),
-                Optional.of(new RegionView.Reports(Optional.empty(), List.of(), Optional.of(agents))), List.of(),
-                List.of());
+                Optional.of(new RegionView.Reports(Optional.empty(), List.of(), Optional.of(agents), Optional.empty())),
+                List.of(), List.of());
         var local = new LocalState(AP, Optional.of(own), new LocalState.Contact(0, true, 0), Map.of(), Set.of(),
                 Map.of(), Set.of(), Set.of(), Map.of(), Outbox.empty(), Map.of(), Map.of(),
                 new LocalState.Asked(Set.of(), Set.of()), Map.of(), Map.of(),

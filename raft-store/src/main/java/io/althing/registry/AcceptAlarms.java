@@ -1,0 +1,20 @@
+package io.althing.registry;
+
+import io.althing.registry.CommandRule.By;
+import io.althing.registry.CommandRule.Effect;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A person accepts the present state of a model as normal: its open alarms end, and the regions learn their metrics anew.
+ *
+ * @param regions empty for every region
+ * @param metric empty for every metric
+ */
+@CommandRule(by = By.OPERATOR, effect = Effect.SAFE, since = FeatureLevel.SAFE_DEFAULTS)
+public record AcceptAlarms(ModelName model, List<Region> regions, Optional<Alarm.Metric> metric,
+        @MaxSize(1000) String reason) implements Command.OfAlarms, CommandScope.OnModel, CommandScope.InRegions {
+    public AcceptAlarms {
+        regions = List.copyOf(regions);
+    }
+}

@@ -1,0 +1,134 @@
+package io.althing.registry.rules;
+
+import io.althing.registry.AcceptAlarms;
+import io.althing.registry.Alarm;
+import io.althing.registry.Applied;
+import io.althing.registry.Command;
+import io.althing.registry.Event;
+import io.althing.registry.ModelName;
+import io.althing.registry.Outcome;
+import io.althing.registry.Region;
+import io.althing.registry.RegistryState;
+import io.althing.registry.ReportAlarm;
+import io.althing.registry.Table;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** How an {@link Alarm} begins and ends. */
+final class Alarms {
+    private Alarms() {}
+
+    static Outcome decide(DecisionContext context, Command.OfAlarms command) {
+        return switch (command) {
+            case ReportAlarm c -> report(context, c);
+            case AcceptAlarms c -> accept(context, c);
+        };
+    }
+
+    private static Outcome report(DecisionContext context, ReportAlarm command) {
+        if (!context.signedBy(command.region(), command)) {
+            return DecisionContext.badSignature(command.region(), "report");
+        }
+        if (command.basis().isBlank()) {
+            return DecisionContext.invalid("basis", "", "give the figures");
+        }
+        if (context.state().get(Table.TARGETS, Table.key(command.model(), command.region()))
+                .flatMap(target -> Alarm.watched(target.stable(), target.canary())).filter(command.version()::equals)
+                .isEmpty()) {
+            return DecisionContext.notNow("outdated", command.version() + " does not have most users of "
+                    + command.model() + " in " + command.region());
+        }
+        Optional<Alarm> known = context.state().get(Table.ALARMS,
+                key(command.model(), command.region(), command.metric()));
+        if (known.map(Alarm::revision).orElse(0L) != command.revision()) {
+            return DecisionContext.notNow("outdated", "the alarm has changed; read it again");
+        }
+        if (known.filter(Alarm::open).isPresent() == command.open()) {
+            return DecisionContext.notNow("reported", "this was reported before");
+        }
+        if (!command.open()) {
+            return DecisionContext.accept(new Event.AlarmEnded(command.model(), command.region(), command.version(),
+                    command.metric(), Alarm.End.RECOVERED, command.basis(), command.revision(),
+                    Optional.of(command.signature())));
+        }
+        var raised = new Event.AlarmRaised(command.model(), command.region(), command.version(), command.metric(),
+                command.basis(), command.revision(), command.signature());
+        var story = new PendingEvents(context);
+        story.add(raised);
+        story.addAll(AlarmRollbacks.after(context.in(story.state()), raised));
+        return story.accepted();
+    }
+
+    private static Outcome accept(DecisionContext context, AcceptAlarms command) {
+        if (context.state().get(Table.MODELS, command.model().value()).isEmpty()) {
+            return DecisionContext.noSuch("model", command.model());
+        }
+        for (Region region : command.regions()) {
+            if (context.state().get(Table.REGIONS, region.value()).isEmpty()) {
+                return DecisionContext.noSuch("region", region);
+            }
+        }
+        if (command.reason().isBlank()) {
+            return DecisionContext.invalid("reason", "", "say why the present state is normal");
+        }
+        List<Event> ended = context.state().all(Table.ALARMS, command.model() + "/").stream().filter(Alarm::open)
+                .filter(alarm -> command.regions().isEmpty() || command.regions().contains(alarm.region()))
+                .filter(alarm -> command.metric().map(alarm.metric()::equals).orElse(true))
+                .map(alarm -> end(alarm, Alarm.End.ACCEPTED, command.reason())).toList();
+        return ended.isEmpty()
+                ? DecisionContext.notNow("no-alarm",
+                        command.model() + " has no such alarm; `althing alarm list` shows the open ones")
+                : DecisionContext.accept(ended);
+    }
+
+    /** The outcome with the ends of the alarms whose versions leave by it. */
+    static Outcome after(DecisionContext context, Outcome outcome) {
+        if (!(outcome instanceof Outcome.Accepted accepted)) {
+            return outcome;
+        }
+        var raised = new PendingEvents(context);
+        accepted.events().stream().filter(Event.AlarmRaised.class::isInstance).forEach(raised::add);
+        List<Event> ended = accepted.events().stream().flatMap(event -> left(raised.state(), event))
+                .filter(Alarm::open).distinct().map(alarm -> end(alarm, Alarm.End.REPLACED, "")).toList();
+        return ended.isEmpty()
+                ? outcome
+                : DecisionContext.accept(Stream.concat(accepted.events().stream(), ended.stream()).toList());
+    }
+
+    /** The alarms of the versions that are no longer watched after the event. */
+    private static Stream<Alarm> left(RegistryState state, Event event) {
+        return switch (event) {
+            case Event.TargetChanged e -> state.all(Table.ALARMS, Table.key(e.model(), e.region()) + "/").stream()
+                    .filter(alarm -> !Alarm.watched(e.stable(), e.canary()).equals(Optional.of(alarm.version())));
+            case Event.RegionRemoved e ->
+                state.all(Table.ALARMS, "").stream().filter(alarm -> alarm.region().equals(e.region()));
+            default -> Stream.empty();
+        };
+    }
+
+    private static Event end(Alarm alarm, Alarm.End end, String why) {
+        return new Event.AlarmEnded(alarm.model(), alarm.region(), alarm.version(), alarm.metric(), end, why,
+                alarm.revision(), Optional.empty());
+    }
+
+    /** What any event changes of the alarms. */
+    static void evolve(Draft draft, Event event, Applied at) {
+        switch (event) {
+            case Event.AlarmRaised e -> {
+                String key = key(e.model(), e.region(), e.metric());
+                draft.put(Table.ALARMS, key, new Alarm(e.model(), e.region(), e.version(), e.metric(), true, e.basis(),
+                        at.time(), draft.get(Table.ALARMS, key).map(Alarm::accepted).orElse(0L), at.index()));
+            }
+            case Event.AlarmEnded e -> draft.update(Table.ALARMS, key(e.model(), e.region(), e.metric()),
+                    was -> new Alarm(was.model(), was.region(), was.version(), was.metric(), false, was.basis(),
+                            was.since(), e.end() == Alarm.End.ACCEPTED ? at.index() : was.accepted(), at.index()));
+            default -> left(draft, event)
+                    .forEach(alarm -> draft.delete(Table.ALARMS, key(alarm.model(), alarm.region(), alarm.metric())));
+        }
+    }
+
+    private static String key(ModelName model, Region region, Alarm.Metric metric) {
+        return Table.key(model, region, metric.word());
+    }
+}

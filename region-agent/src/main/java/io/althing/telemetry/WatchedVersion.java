@@ -1,0 +1,94 @@
+package io.althing.telemetry;
+
+import io.althing.registry.ModelName;
+import io.althing.registry.VersionId;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.LabelMatch;
+import io.althing.watch.VersionWatch;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A version's {@link VersionWatch} for several threads, with {@code althing_labels_total}. Most requests of a busy version take no lock. */
+public final class WatchedVersion {
+    private static final double NANOS = 1e6;
+    private static final double MICROS = 1e3;
+
+    private final VersionWatch watch;
+    private final Counter right;
+    private final Counter wrong;
+    private final OldRequests old = new OldRequests();
+    /** Requests are sampled only once a label has come that found none. */
+    private boolean sampling;
+    private volatile boolean sated;
+    private volatile long lastRequest;
+
+    WatchedVersion(ModelName model, VersionId version, VersionWatch watch, MeterRegistry meters) {
+        this.watch = watch;
+        Function<String, Counter> labels = result -> Counter.builder("althing.labels")
+                .tags("model", model.value(), "version", version.value(), "result", result)
+                .description("labels, by whether the prediction was right").register(meters);
+        this.right = labels.apply("right");
+        this.wrong = labels.apply("wrong");
+    }
+
+    boolean sated() {
+        return sated;
+    }
+
+    synchronized void request(RequestOutcome request, long now) {
+        lastRequest = now;
+        watch.request(request.unit(), request.failed(), request.worked() / NANOS, request.prediction(), now);
+        sated = watch.sated();
+        if (sampling && !request.failed()) {
+            request.prediction().ifPresent(prediction -> old.offer(request.name().orElse(request.requestId()),
+                    new OldRequests.Request(user(request.unit(), request.requestId()), prediction, now)));
+        }
+    }
+
+    /** A request that names no user has its id in that place. */
+    static Optional<String> user(String unit, String requestId) {
+        return Optional.of(unit).filter(_ -> !unit.equals(requestId) && !unit.equals("request " + requestId));
+    }
+
+    /** Counts what a metrics server has seen. */
+    public synchronized void scraped(ArmWindow seen, long now) {
+        Map<Double, Long> latencies = seen.latencies().stream()
+                .collect(Collectors.toMap(each -> each.micros() / MICROS, ArmWindow.LatencyCount::count, Long::sum));
+        watch.requests(seen.requests(), seen.errors(), latencies, now);
+    }
+
+    /** When the agent itself last counted a request, in milliseconds since the epoch. */
+    public long lastRequest() {
+        return lastRequest;
+    }
+
+    synchronized void label(OldRequests.Request request, String label, long now) {
+        LabelMatch match = LabelMatch.of(request.prediction(), label);
+        if (match != LabelMatch.INCOMPARABLE) {
+            (match == LabelMatch.RIGHT ? right : wrong).increment();
+            watch.label(request.user(), match == LabelMatch.WRONG, request.asked(), now);
+        }
+    }
+
+    /** Takes a request out of the sample. */
+    synchronized Optional<OldRequests.Request> old(String id, boolean needed) {
+        sampling |= needed;
+        return old.take(id);
+    }
+
+    /** Uses the watch while nobody else does. */
+    public synchronized <T> T with(Function<VersionWatch, T> use) {
+        T result = use.apply(watch);
+        sated = watch.sated();
+        return result;
+    }
+
+    void remove(MeterRegistry meters) {
+        meters.remove(right);
+        meters.remove(wrong);
+    }
+}

@@ -1,0 +1,179 @@
+package io.althing.agent.alarm;
+
+import static io.althing.registry.Town.DIGITS;
+import static io.althing.registry.Town.EU;
+import static io.althing.registry.Town.V1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.canary.Arm;
+import io.althing.registry.AcceptAlarms;
+import io.althing.registry.Alarm;
+import io.althing.registry.Command;
+import io.althing.registry.SignedStatement;
+import io.althing.registry.Town;
+import io.althing.registry.VersionId;
+import io.althing.registry.rules.RegionView;
+import io.althing.serving.gateway.FeedbackSink;
+import io.althing.serving.gateway.FeedbackSink.Fate;
+import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
+import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.Watches;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From requests and labels to the meters and the registry, through restarts. */
+class AlarmsTest {
+    private final Town town = Town.serving();
+    private final Path directory;
+    private long now = Town.NOON.toEpochMilli();
+    private int requests;
+    private Agent agent;
+
+    AlarmsTest(@TempDir Path directory) {
+        this.directory = directory;
+        this.agent = new Agent();
+        check();
+    }
+
+    private final class Agent {
+        final MeterRegistry meters = new SimpleMeterRegistry();
+        final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 1_000),
+                () -> now * 1_000_000);
+        final Watches watches = new Watches(meters, () -> Instant.ofEpochMilli(now));
+        final Alarms alarms = new Alarms(watches, directory, meters);
+
+        Agent() {
+            telemetry.labelsTo(watches);
+        }
+    }
+
+    private String ask(VersionId version) {
+        String id = "r" + requests++;
+        agent.watches.and(agent.telemetry).arm(new ArmKey(DIGITS, version, Optional.empty(), Optional.of(Arm.STABLE)))
+                .answered(new RequestOutcome(id, id, TrafficSplit.Cause.BUCKET, false, 1_000_000, Optional.of(version),
+                        Optional.of("7"), Optional.empty()));
+        return id;
+    }
+
+    private Fate label(String id, String label) {
+        return agent.telemetry.label(new FeedbackSink.Feedback(DIGITS, new FeedbackSink.Key.ByRequest(id), label));
+    }
+
+    private void labelled(int count, String label) {
+        for (int each = 0; each < count; each++) {
+            now += 10;
+            label(ask(V1), label);
+        }
+        now += 5_000;
+        check();
+    }
+
+    private void check() {
+        agent.alarms.check(RegionView.of(town.state(), EU, 0), now).forEach(
+                report -> town.does(Town.agent(EU), SignedStatement.signed("", report, _ -> Town.signed(EU))));
+    }
+
+    private void restart() {
+        agent = new Agent();
+        check();
+    }
+
+    private double degraded() {
+        return agent.meters.get("althing.stable.degraded").tags("model", "digits", "metric", "accuracy").gauge()
+                .value();
+    }
+
+    private double counted(String result) {
+        return agent.meters.get("althing.labels").tags("result", result).counter().count();
+    }
+
+    @Test
+    void the_past_and_the_alarm_outlast_a_crash_and_the_alarm_ends_when_the_version_is_well() {
+        labelled(200, "7");
+        restart();
+        labelled(615, "8");
+        assertThat(counted("wrong")).isEqualTo(615);
+        assertThat(Alarm.open(town.state())).extracting(Alarm::metric).containsExactly(Alarm.Metric.ACCURACY);
+
+        restart();
+        assertThat(degraded()).isEqualTo(1);
+        labelled(60, "7");
+        assertThat(counted("right")).isEqualTo(60);
+        assertThat(degraded()).isZero();
+        assertThat(Alarm.open(town.state())).isEmpty();
+    }
+
+    @Test
+    void what_a_person_has_accepted_raises_no_alarm_again() {
+        labelled(200, "7");
+        labelled(50, "8");
+        town.does(Town.OPERATOR, new AcceptAlarms(DIGITS, List.of(), Optional.empty(), "new users"));
+        check();
+        restart();
+        labelled(500, "8");
+
+        assertThat(degraded()).isZero();
+        assertThat(Alarm.open(town.state())).isEmpty();
+    }
+
+    @Test
+    void a_damaged_file_ends_no_alarm_and_a_stop_leaves_no_file_and_no_meter() throws IOException {
+        labelled(200, "7");
+        labelled(50, "8");
+        try (Stream<Path> files = Files.list(directory)) {
+            Files.writeString(files.findFirst().orElseThrow(), "{\"metrics\":");
+        }
+        restart();
+        assertThat(Alarm.open(town.state())).hasSize(1);
+
+        town.does(Town.OPERATOR, new Command.StopServing(DIGITS, List.of(), "retired"));
+        check();
+        assertThat(directory).isEmptyDirectory();
+        assertThat(agent.meters.getMeters()).isEmpty();
+    }
+
+    @Test
+    void a_label_counts_once_and_not_for_the_next_version() {
+        String first = ask(V1);
+        String second = ask(V1);
+        label(first, "8");
+        label(first, "8");
+        assertThat(counted("wrong")).isEqualTo(1);
+
+        town.live(Town.V2);
+        now += 1_000;
+        check();
+        ask(Town.V2);
+        label(second, "8");
+        assertThat(counted("wrong")).isZero();
+    }
+
+    @Test
+    void labels_count_that_come_a_day_after_the_join_has_forgotten_their_requests() {
+        int aDay = 1_440 * 6;
+        for (int request = 0; request < 4 * aDay; request++) {
+            now += 10_000;
+            ask(V1);
+            if (request >= aDay) {
+                label("r" + (request - aDay), request < 3 * aDay ? "7" : "8");
+            }
+            if (request % 360 == 0) {
+                check();
+            }
+        }
+        assertThat(degraded()).isEqualTo(1);
+    }
+}
