@@ -108,10 +108,12 @@ class HooksTest {
                 0));
         assertSealedWith(Objects.requireNonNull(region.secrets.get()));
 
+        JsonObject before = adam.get(path);
         var next = SealingKeys.of("another key".getBytes(StandardCharsets.UTF_8), List.of());
         region.secrets.updateAndGet(next::after);
         assertSealedWith(next);
         region.secrets.set(next);
+        assertThat(adam.get(path)).isEqualTo(before);
 
         adam.model("heard", "");
         assertThat(next()).isEqualTo("heard");

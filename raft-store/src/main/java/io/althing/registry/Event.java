@@ -372,7 +372,8 @@ public sealed interface Event {
     /** @param files how many; a folder that had {@link StoredFile#AT_ONCE} may have more */
     record FilesDeleted(String path, int files) implements Event {}
 
-    record WebhookStored(Subscription subscription) implements Event {}
+    /** @param updatedAt its earlier time of update, if it was only encrypted anew */
+    record WebhookStored(Subscription subscription, Optional<Instant> updatedAt) implements Event {}
 
     /** What the audit log has of a {@link WebhookStored}. */
     record WebhookChanged(String id, String name, String host, List<String> events, boolean active) implements Event {}

@@ -82,7 +82,7 @@ final class Evolution {
             case Event.StageDeclared e -> CatalogEvolution.declared(draft, e, at);
             case Event.VersionRenamed e -> CatalogEvolution.renamed(draft, e, at);
             case Event.VersionDeleted e -> CatalogEvolution.deleted(draft, e, at);
-            case Event.WebhookStored e -> Subscriptions.stored(draft, e.subscription(), at);
+            case Event.WebhookStored e -> Subscriptions.stored(draft, e, at);
             case Event.WebhookChanged e -> {
             }
             case Event.WebhookDeleted e -> Subscriptions.deleted(draft, e.id());

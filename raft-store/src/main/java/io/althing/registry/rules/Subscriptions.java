@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Actor;
 import io.althing.registry.Applied;
 import io.althing.registry.CatalogCommand;
 import io.althing.registry.Delivery;
@@ -24,7 +25,10 @@ final class Subscriptions {
             return DecisionContext.notNow("too-many-webhooks",
                     "there are " + Subscription.MOST + " webhooks already; delete one first");
         }
-        List<Event> events = new ArrayList<>(List.of(new Event.WebhookStored(next),
+        // a node changes nothing but the encryption
+        Optional<Instant> updatedAt = present.map(Subscription.Stored::updatedAt)
+                .filter(_ -> next.sealed().isPresent() && context.actor().kind() == Actor.Kind.NODE);
+        List<Event> events = new ArrayList<>(List.of(new Event.WebhookStored(next, updatedAt),
                 new Event.WebhookChanged(next.id(), next.name(), command.host(), next.events(), next.active())));
         if (present.filter(stored -> stored.subscription().active()).isEmpty()) {
             events.add(new Event.DeliveryNoted(Subscription.receiver(next.id()), command.from()));
@@ -40,10 +44,12 @@ final class Subscriptions {
                 .orElseGet(() -> DecisionContext.noSuch("webhook", command.id()));
     }
 
-    static void stored(Draft draft, Subscription next, Applied at) {
+    static void stored(Draft draft, Event.WebhookStored event, Applied at) {
+        Subscription next = event.subscription();
         Instant created = draft.get(Table.SUBSCRIPTIONS, next.id()).map(Subscription.Stored::createdAt)
                 .orElse(at.time());
-        draft.put(Table.SUBSCRIPTIONS, next.id(), new Subscription.Stored(next, created, at.time(), at.index()));
+        draft.put(Table.SUBSCRIPTIONS, next.id(),
+                new Subscription.Stored(next, created, event.updatedAt().orElse(at.time()), at.index()));
     }
 
     /** A late note must not undo a new activation, or the receiver would hear of the time in which it was disabled. */
