@@ -157,6 +157,11 @@ public final class AgentMain implements AutoCloseable {
                         observations(config, telemetry, cluster, background), journal, signer, json,
                         AgentClock.system(),
                         background)));
+        closeStack.push(() -> {
+            agent.close();
+            gateway.close();
+            agent.store();
+        });
         AgentMeters.register(meters, agent::status);
         closeStack.push(new AlarmLoop(new Alarms(watches, data.resolve("watches"), meters),
                 new AlarmLoop.Voice(link, signer, config.name(), journal.id()), agent::view))

@@ -79,6 +79,10 @@ public final class PolicyRanges {
 
     /** A probability of being wrong. */
     public static final Amount ALPHA = new Amount("0.000000000001", "0.5");
+    /** By how much two numbers that agree may differ. */
+    public static final Amount TOLERANCE = new Amount("0", "1000000");
+    /** How alike two vectors that agree are. */
+    public static final Amount COSINE = new Amount("0", "1");
     /** Which quantile a metric judges. */
     public static final Amount QUANTILE = new Amount("0.001", "0.9999");
     /** A bound on the canary alone. */
@@ -175,6 +179,9 @@ public final class PolicyRanges {
             }
         }
         analysis(policy.analysis(), faults);
+        policy.agreement().tolerance()
+                .ifPresent(value -> TOLERANCE.check("spec.analysis.agreement.tolerance", value, faults));
+        policy.agreement().cosine().ifPresent(value -> COSINE.check("spec.analysis.agreement.cosine", value, faults));
         APPROVALS.check("spec.gates.approvals.count", policy.gates().approvals(), faults);
         if (policy.gates().approvals() > 0) {
             APPROVAL_DEADLINE.check("spec.gates.approvals.deadline", policy.gates().approvalDeadlineMillis(), faults);

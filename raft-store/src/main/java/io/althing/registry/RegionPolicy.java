@@ -93,6 +93,22 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
         return safeguards.orElse(Safeguards.USUAL).onAlarm();
     }
 
+    /** When the answers to a mirrored request agree. */
+    public Agreement agreement() {
+        return safeguards.flatMap(Safeguards::agreement).orElse(Agreement.USUAL);
+    }
+
+    /** Whether the policy itself says what the signal does. */
+    public boolean names(Finding signal) {
+        return signals.stream().anyMatch(rule -> rule.signal() == signal);
+    }
+
+    /** What the signal does. Drift pauses the rollout unless the policy says otherwise; other signals are only shown. */
+    public Optional<Reaction> reaction(Finding signal) {
+        return signals.stream().filter(rule -> rule.signal() == signal).map(SignalRule::reaction).findFirst()
+                .or(() -> signal == Finding.DRIFT ? Optional.of(Reaction.PAUSE) : Optional.empty());
+    }
+
     /** Whether an urgent rollout may go past the region's steps. */
     public boolean allowsUrgent() {
         return safeguards.orElse(Safeguards.USUAL).allowUrgent();
@@ -243,7 +259,13 @@ public record RegionPolicy(Region region, String owner, Strategy strategy, List<
     public record Monitoring(int holdbackBasisPoints, long durationMillis) {}
 
     /** What protects users outside the steps of a rollout. */
-    public record Safeguards(long probationMillis, OnAlarm onAlarm, boolean allowUrgent) {
+    public record Safeguards(long probationMillis, OnAlarm onAlarm, boolean allowUrgent,
+            Optional<Agreement> agreement) {
+        /** With the usual rule for answers that agree. */
+        public Safeguards(long probationMillis, OnAlarm onAlarm, boolean allowUrgent) {
+            this(probationMillis, onAlarm, allowUrgent, Optional.empty());
+        }
+
         /** What holds where a file says nothing. */
         public static final Safeguards USUAL = new Safeguards(3_600_000, OnAlarm.ALERT, true);
     }

@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.registry.RolloutId;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +33,11 @@ final class AnalysisMemories {
         replace(rollout, Optional.empty());
     }
 
+    /** Writes what is left in this thread. */
+    synchronized void flush() {
+        List.copyOf(unwritten.keySet()).forEach(this::write);
+    }
+
     private void replace(RolloutId rollout, Optional<Supplier<byte[]>> memory) {
         if (unwritten.put(rollout, memory) == null) {
             beside.execute(() -> write(rollout));
@@ -39,6 +45,9 @@ final class AnalysisMemories {
     }
 
     private synchronized void write(RolloutId rollout) {
+        if (!unwritten.containsKey(rollout)) {
+            return;
+        }
         Optional<Supplier<byte[]>> memory = Optional.ofNullable(unwritten.remove(rollout)).flatMap(newest -> newest);
         try {
             if (memory.isPresent()) {

@@ -10,10 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/**
- * How much time an analysis and its step have had. A restart loses the labels that are awaited, so the time in which their requests came counts for
- * neither afterwards. Not thread-safe.
- */
+/** How much time an analysis and its step have had. Not thread-safe. */
 final class AnalysisTime {
     /** For the rest of a longer gap between two passes the agent stood still, as on a suspended machine. */
     private static final Duration LONGEST_PASS = Duration.ofSeconds(5);
@@ -25,7 +22,6 @@ final class AnalysisTime {
     private final PauseTime pause = new PauseTime();
     private Optional<AgentTime> seenAt = Optional.empty();
     private Optional<Instant> storedAt = Optional.empty();
-    private Optional<Duration> beforeStart = Optional.empty();
     private Duration beforeStep = Duration.ZERO;
     private boolean monitoring;
     /** For each version, how long the step had lasted at the last check in which it had users. */
@@ -91,7 +87,6 @@ final class AnalysisTime {
         waited = Duration.ofMillis(interrupted.flatMap(RunningStep::waitedMillis).orElse(0L));
         units = 0;
         beforeStep = analysis.lasted(now.wall());
-        beforeStart = beforeStart.or(() -> Optional.of(beforeStep));
     }
 
     /** @param complete whether the check had all numbers */
@@ -152,18 +147,12 @@ final class AnalysisTime {
 
     /** Until when the analysis' time still counts after a restart. */
     Optional<Instant> keptUntil() {
-        return seenAt.map(AgentTime::wall).map(now -> now.minus(
-                beforeStart.map(before -> lost(analysis.lasted(now).minus(before))).orElse(Duration.ZERO)))
-                .or(() -> storedAt);
+        return seenAt.map(AgentTime::wall).or(() -> storedAt);
     }
 
     /** How much of the step's pause is still over after a restart. */
     Duration keptOfStep() {
         Duration watched = seenAt.map(now -> now.since(since()).minus(pause.unwatched(now))).orElse(Duration.ZERO);
-        return pause.earlier().plus(watched).minus(lost(watched));
-    }
-
-    private Duration lost(Duration of) {
-        return of.compareTo(awaited) < 0 ? of : awaited;
+        return pause.earlier().plus(watched);
     }
 }

@@ -108,7 +108,8 @@ final class EarlyWarnings {
 
     /** The signals so far, in their first words. One that is over stays: a paused rollout hears of it only when it goes on. */
     Map<Finding, String> signals(RolloutAnalysis analysis) {
-        Signals.of(analysis.differences(), shown).forEach(signals::putIfAbsent);
+        analysis.mirroredAnswers().mostDiffer().ifPresent(words -> signals.putIfAbsent(Finding.DRIFT, words));
+        Signals.of(analysis.differences(), shown, subject.policy().names(Finding.DRIFT)).forEach(signals::putIfAbsent);
         return new EnumMap<>(signals);
     }
 

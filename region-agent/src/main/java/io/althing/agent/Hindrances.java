@@ -11,7 +11,6 @@ import io.althing.canary.MetricCounts;
 import io.althing.policy.AnalysisSettings;
 import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.Texts;
 import io.althing.telemetry.ArmWindow;
 import io.althing.telemetry.ArmWindows;
@@ -68,9 +67,6 @@ final class Hindrances {
     private boolean replacedEarlier;
     private boolean checked;
     private boolean counted;
-    private boolean lostValues;
-    /** So many users of the canary lost their values in this step, to a restart, up to {@code minSampleSize}. */
-    private long toReplace;
     private Optional<Visits.Unvalued> unvalued = Optional.empty();
     /** Present while the version is monitored. */
     private Optional<Failures> failures = Optional.empty();
@@ -149,32 +145,18 @@ final class Hindrances {
         return counted && !used;
     }
 
-    /**
-     * The size of a step alone does not tell its users: it may count requests, or only labels that were judged.
-     *
-     * @param interrupted the last check, if the step goes on after a restart
-     * @param arrived the canary's users until then, without those who prove nothing new
-     */
-    void newStep(int step, Optional<Check> interrupted, long arrived, Observations.Counting counting) {
+    /** @param interrupted whether the step goes on after a restart */
+    void newStep(int step, boolean interrupted) {
         unvalued = Optional.empty();
         bypassed = true;
         failures = PolicyTraits.monitors(subject.policy(), step)
-                ? failures.filter(kept -> interrupted.isPresent()).or(() -> Optional.of(new Failures(ArmCounts.NONE)))
+                ? failures.filter(_ -> interrupted).or(() -> Optional.of(new Failures(ArmCounts.NONE)))
                 : Optional.empty();
-        boolean compares = !mirrors(step) && failures.isEmpty();
-        toReplace = interrupted.filter(check -> compares)
-                .map(check -> Math.max(arrived,
-                        counting == Observations.Counting.UNITS ? check.totals().stepCanary() : 0))
-                .map(users -> Math.min(users, subject.policy().analysis().minSampleSize())).orElse(0L);
-    }
-
-    private boolean mirrors(int step) {
-        return PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Mirror.class).isPresent();
     }
 
     /** The first of those that show only beside the counts so far, for people. */
     Optional<String> beside(Check.Totals totals) {
-        return lostUsers(totals).or(this::usersOfAnOutage).or(breakdown::found)
+        return usersOfAnOutage().or(breakdown::found)
                 .or(() -> monitoredFailures(totals)).or(this::silence);
     }
 
@@ -228,7 +210,7 @@ final class Hindrances {
     /** A business metric without a margin asks for no proof, so its step would pass unjudged once the values of its users are lost. */
     private Stream<MetricRule> withoutMargin() {
         return Gating.metrics(subject.policy()).stream().filter(
-                rule -> MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.promoteWithin().isEmpty());
+                rule -> MetricNames.ofUsersActions(rule) && rule.promoteWithin().isEmpty());
     }
 
     private Optional<String> usersOfAnOutage() {
@@ -241,44 +223,16 @@ final class Hindrances {
                                 + " new ones: if too few come, start the rollout again"));
     }
 
-    private Optional<String> lostUsers(Check.Totals totals) {
-        return withoutMargin().filter(rule -> rule.labelWindowMillis().isPresent())
-                .flatMap(rule -> totals.cumulative().stream().filter(counts -> counts.metric().equals(rule.name())))
-                .filter(counts -> counts.canary().n() < toReplace).findFirst()
-                .map(counts -> counts.metric() + " is known of " + counts.canary().n()
-                        + " of the canary's users, and needs " + toReplace);
-    }
-
     Kept kept(String why) {
         return new Kept(silence().orElse(why), failures.map(Failures::latest), breakdown.found());
     }
 
-    /** The analysis goes on after a restart. Most of the users lost then are no evidence in later steps either, unless the step was mirrored. */
+    /** The analysis goes on after a restart. */
     void resumed(Optional<RunningStep> running) {
-        lostValues = running.filter(was -> mirrors(was.step())).isEmpty()
-                && Gating.needs(subject.policy(), MetricNames.Source.BUSINESS);
         Optional<Kept> kept = running.flatMap(RunningStep::hindered);
         missing = kept.map(Kept::why);
         failures = kept.flatMap(Kept::failures).map(Failures::new);
         breakdown.resume(kept.flatMap(Kept::breakdown), missing.equals(Optional.of(SILENCE)));
-    }
-
-    /** What the figures lack since a restart, for people. */
-    Optional<String> lostFigures() {
-        return Optional.of("business metrics lack the users awaited at a restart").filter(note -> lostValues);
-    }
-
-    /** What the reason adds after a restart, until the canary has failed or each business metric is proven. */
-    String lostValues(AnalysisState.AnalysisResult found) {
-        boolean open = switch (found) {
-            case NONE, ROLLBACK, INVALID -> false;
-            case CONTINUE, INCONCLUSIVE, NO_DATA, PARTIAL, DOUBTFUL -> true;
-            case PROMOTE -> withoutMargin().findAny().isPresent();
-        };
-        return lostValues && open
-                ? "; the agent has restarted, so users whose values were awaited then are no evidence for business"
-                        + " metrics: if too few others come, start the rollout again"
-                : "";
     }
 
     private Optional<String> hiddenFailures() {
@@ -368,7 +322,7 @@ final class Hindrances {
         return Gating.metrics(subject.policy()).stream()
                 .filter(rule -> MetricNames.source(rule) == MetricNames.Source.LATENCIES)
                 .filter(rule -> ofStep.stream().anyMatch(counts -> counts.metric().equals(rule.name())
-                        && Level.of(AnalysisSettings.metric(rule).kind(), counts.canary()).orElse(0) > millis))
+                        && Level.guessed(AnalysisSettings.metric(rule).kind(), counts.canary(), millis)))
                 .findFirst()
                 .map(rule -> rule.name() + " of the canary is above the last latency bucket, which ends at "
                         + edge.toMillis()

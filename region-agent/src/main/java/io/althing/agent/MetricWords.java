@@ -43,7 +43,8 @@ public final class MetricWords {
     /** Why an agent would not follow a proof of safety at this check of a recording; empty if it would. */
     public static Optional<String> doubt(RegionPolicy policy, Check check) {
         List<AgentStatus.Metric> metrics = recorded(policy, check);
-        return Signals.doubt(metrics).filter(words -> Signals.doubtsUnproven(metrics));
+        return Signals.doubt(metrics).filter(words -> Signals.doubtsUnproven(metrics))
+                .or(() -> MissingMetrics.recorded(policy, check.totals()));
     }
 
     /** The difference of each metric that has one at this check of a recording, by the metric's name, and without that name. */

@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.registry.Agreement;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
@@ -100,6 +101,9 @@ public interface Observations {
     /** From now on no business metrics but these are needed of the model. */
     default void judge(ModelName model, Set<String> metrics) {}
 
+    /** From now on the answers to the model's mirrored requests are compared by this rule. */
+    default void agreeWithin(ModelName model, Agreement rule) {}
+
     /** A model is served like this from now on, whoever splits its traffic. */
     default void serves(ActualWeights actual) {}
 
@@ -199,6 +203,11 @@ public interface Observations {
             @Override
             public void judge(ModelName model, Set<String> metrics) {
                 telemetry.judge(model, metrics);
+            }
+
+            @Override
+            public void agreeWithin(ModelName model, Agreement rule) {
+                telemetry.agreeWithin(model, rule);
             }
 
             @Override

@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
 import io.althing.canary.StepStart;
+import io.althing.registry.Agreement;
 import io.althing.registry.Blob;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
@@ -297,6 +298,11 @@ public final class PrometheusObservations implements Observations {
     @Override
     public void judge(ModelName model, Set<String> metrics) {
         parts.own().judge(model, metrics);
+    }
+
+    @Override
+    public void agreeWithin(ModelName model, Agreement rule) {
+        parts.own().agreeWithin(model, rule);
     }
 
     @Override

@@ -356,6 +356,13 @@ public final class RegionAgent implements AutoCloseable {
         return latestView;
     }
 
+    /** Stores what came since the last checks, for the next start. Call it once the agent is closed and no more requests or labels come. */
+    public void store() {
+        if (thread.stream().allMatch(ScheduledExecutorService::isTerminated)) {
+            analyses.store(this::actual, parts.clock().now());
+        }
+    }
+
     /** Stops the agent's thread; serving goes on. */
     @Override
     public void close() {

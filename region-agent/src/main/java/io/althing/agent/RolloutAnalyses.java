@@ -9,7 +9,7 @@ import io.althing.canary.MetricCounts;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.RequestWatch;
 import io.althing.registry.Blob;
-import io.althing.registry.Finding;
+import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
 import io.althing.registry.ModelName;
 import io.althing.registry.Region;
@@ -32,6 +32,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +53,7 @@ final class RolloutAnalyses {
     private final Map<RolloutId, RolloutAnalysis> analyses = new HashMap<>();
     private final Map<RolloutId, EarlyWarnings> warnings = new HashMap<>();
     private final Map<RolloutId, Telemetry.Shares> counted = new HashMap<>();
-    /** What was stored at the last check, where the policy reacts to drift. */
+    /** What was stored at the last check. */
     private final Map<RolloutId, Checked> stored = new HashMap<>();
     /** The rollouts under a vote whose memories were looked for. */
     private Set<RolloutId> recalled = Set.of();
@@ -96,9 +97,6 @@ final class RolloutAnalyses {
     }
 
     private AnalysisState state(RolloutAnalysis analysis) {
-        if (analysis.subject().policy().signals().isEmpty()) {
-            return analysis.state();
-        }
         // asked first: the early warnings may catch up between the two questions
         boolean behind = warnings(analysis).behind();
         return analysis.state(warnings(analysis).signals(analysis), behind);
@@ -131,7 +129,9 @@ final class RolloutAnalyses {
     void observe(ModelName model, RegionPolicy policy) {
         observations.labelWindow(model, PolicyTraits.labelWindow(policy).orElse(PolicyTraits.LABEL_WINDOW));
         observations.judge(model,
-                policy.analysis().metrics().stream().map(MetricRule::name).collect(Collectors.toSet()));
+                Stream.concat(policy.analysis().metrics().stream().map(MetricRule::name),
+                        Stream.of(MetricNames.AGREEMENT)).collect(Collectors.toSet()));
+        observations.agreeWithin(model, policy.agreement());
     }
 
     /** Reads the stored analyses of rollouts that are voted on: a region votes by its own checks, also after a restart. */
@@ -142,10 +142,7 @@ final class RolloutAnalyses {
             RolloutId id = part.rollout().id();
             if (recalled.contains(id) && !before.contains(id) && !analyses.containsKey(id)) {
                 remembered(new RolloutAnalysis.Subject(part.rollout().model(), id, region, part.policy(), alpha))
-                        .ifPresent(analysis -> {
-                            observe(part.rollout().model(), part.policy());
-                            analyses.put(id, analysis);
-                        });
+                        .ifPresent(analysis -> analyses.put(id, analysis));
             }
         }
     }
@@ -160,6 +157,7 @@ final class RolloutAnalyses {
             LOG.info("the analysis of rollout {} continues after check {}", subject.rollout(),
                     memory.checks().isEmpty() ? 0 : memory.checks().getLast().index());
             RolloutAnalysis analysis = RolloutAnalysis.resume(subject, memory);
+            observe(subject.model(), subject.policy());
             memory.counted().ifPresent(who -> observations.resume(subject.model(), subject.rollout(), who));
             if (analysis.totals().stream().anyMatch(counts -> counts.canary().n() > 0)) {
                 observations.hadRequests(subject.rollout());
@@ -244,6 +242,13 @@ final class RolloutAnalyses {
                 .forEach(analysis -> check(analysis, observations::atOnce, actual, now));
     }
 
+    /** The agent ends: stores the requests and labels that came since the last checks. */
+    void store(Function<ModelName, ActualWeights> actual, AgentTime now) {
+        analyses.values().stream().map(analysis -> analysis.subject().model()).distinct()
+                .forEach(model -> checkBeforeChange(model, actual.apply(model), now));
+        memories.flush();
+    }
+
     private void check(RolloutAnalysis analysis, BiFunction<ModelName, RolloutId, ArmWindows> numbers,
             ActualWeights actual, AgentTime now) {
         ModelName model = analysis.subject().model();
@@ -298,9 +303,7 @@ final class RolloutAnalyses {
         var checked = new Checked(analysis.memory(),
                 observations.counted(analysis.subject().model(), analysis.subject().rollout()));
         keep(analysis, checked);
-        if (analysis.subject().policy().signals().stream().anyMatch(rule -> rule.signal() == Finding.DRIFT)) {
-            stored.put(analysis.subject().rollout(), checked);
-        }
+        stored.put(analysis.subject().rollout(), checked);
     }
 
     /** A check is stored before its requests are compared. Its users count only once, so a restart must not lose what they showed. */

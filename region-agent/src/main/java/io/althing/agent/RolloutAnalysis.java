@@ -62,6 +62,7 @@ final class RolloutAnalysis {
     private final CheckHistory history;
     private final Hindrances hindrances;
     private final Absence absence = new Absence();
+    private final MissingMetrics missing = new MissingMetrics();
     private final AnalysisTime time;
     private final BanditWeight bandit;
     private StepWait waiting = new StepWait(false);
@@ -79,6 +80,7 @@ final class RolloutAnalysis {
     private long nextCheck;
     private boolean closed;
     private Optional<String> mirrored = Optional.empty();
+    private MirroredAnswers mirroredAnswers = MirroredAnswers.NONE;
 
     /** @param earlierChecks checks of this rollout that were reported by somebody who does not remember them */
     RolloutAnalysis(Subject subject, long earlierChecks) {
@@ -159,7 +161,7 @@ final class RolloutAnalysis {
         waiting = new StepWait(goesOn && interrupted.flatMap(RunningStep::lostPass).orElse(false));
         time.enter(now, interrupted.filter(was -> goesOn), lasted, PolicyTraits.monitors(subject.policy(), newStep));
         interrupted = Optional.empty();
-        hindrances.newStep(newStep, last.filter(check -> goesOn), analysis.arrivedAtCanary(), counting);
+        hindrances.newStep(newStep, goesOn && last.isPresent());
         step = newStep;
         judgeAsIn(step);
         weight = newWeight;
@@ -250,6 +252,10 @@ final class RolloutAnalysis {
         return PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Explore.class);
     }
 
+    MirroredAnswers mirroredAnswers() {
+        return mirroredAnswers;
+    }
+
     Hindrances hindrances() {
         return hindrances;
     }
@@ -278,8 +284,11 @@ final class RolloutAnalysis {
         boolean absent = last.map(Check::totals).flatMap(absence::lacking).isPresent();
         time.checked(now, lacking.isEmpty() && !absent, windows, visits);
         Feed.all(analysis, subject.policy(), windows.withoutOutage());
-        PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Mirror.class)
-                .ifPresent(copies -> Feed.mirrored(analysis, subject.policy(), windows));
+        missing.check(windows);
+        if (PolicyTraits.step(subject.policy(), step, RegionPolicy.Step.Mirror.class).isPresent()) {
+            Feed.mirrored(analysis, subject.policy(), windows);
+            mirroredAnswers = mirroredAnswers.plus(windows.canary());
+        }
         Check check = analysis.closeCheck(now.wall());
         history.add(check.counts());
         note(check);
@@ -314,15 +323,11 @@ final class RolloutAnalysis {
                 Stream.of(lacking().stream(), troubles.values().stream(), doubt.stream()).flatMap(each -> each)
                         .filter(why -> !why.isEmpty()).distinct().map(why -> why + "; ").collect(Collectors.joining())
                         + last.map(it -> EvidenceReport.reason(it.verdict(), found, differences()))
-                                .orElse("no check yet")
-                        + hindrances.lostValues(found),
+                                .orElse("no check yet"),
                 ofStep.map(Check.Totals::stepCanary).orElse(0L),
                 ofStep.map(Check.Totals::stepStable).orElse(0L),
                 back.filter(harm -> !harm.critical()).isPresent(),
-                MetricWords.figures(
-                        Stream.concat(MetricWords.past(weight, metrics()).stream(), hindrances.lostFigures().stream())
-                                .reduce((one, other) -> one + "; " + other),
-                        differences(), mirrored),
+                MetricWords.figures(MetricWords.past(weight, metrics()), differences(), mirrored),
                 step < 0 || explored().isPresent() ? bandit.chosen() : weight,
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
@@ -346,7 +351,8 @@ final class RolloutAnalysis {
 
     private AnalysisState.AnalysisResult judged(boolean extended) {
         boolean late = lasted.compareTo(analysis.settings().maxDuration()) >= 0;
-        return last.map(check -> EvidenceReport.result(check.verdict(), Signals.doubtsUnproven(differences()), late))
+        boolean doubted = Signals.doubtsUnproven(differences()) || unjudged().isPresent();
+        return last.map(check -> EvidenceReport.result(check.verdict(), doubted, late))
                 .map(seen -> extended && seen == AnalysisState.AnalysisResult.INCONCLUSIVE
                         ? AnalysisState.AnalysisResult.CONTINUE
                         : seen)
@@ -358,8 +364,12 @@ final class RolloutAnalysis {
         boolean lull = found == AnalysisState.AnalysisResult.NO_DATA && last.map(Check::totals)
                 .filter(totals -> Math.min(totals.stepCanary(), totals.stepStable()) > 0).isPresent();
         return current && (found == AnalysisState.AnalysisResult.CONTINUE || lull)
-                ? Signals.doubt(differences())
+                ? Signals.doubt(differences()).or(this::unjudged)
                 : Optional.empty();
+    }
+
+    private Optional<String> unjudged() {
+        return last.filter(_ -> current).flatMap(check -> missing.in(subject.policy(), step, check.totals()));
     }
 
     /** Why nothing goes forward by what is known; empty if it may. */

@@ -39,10 +39,15 @@ final class Signals {
     private Signals() {}
 
     static Map<Finding, String> of(List<AgentStatus.Metric> metrics, AgentStatus.Outlook outlook) {
+        return of(metrics, outlook, true);
+    }
+
+    /** @param ofRequests whether drift of the requests counts, too; it says nothing against the canary */
+    static Map<Finding, String> of(List<AgentStatus.Metric> metrics, AgentStatus.Outlook outlook, boolean ofRequests) {
         var found = new EnumMap<Finding, String>(Finding.class);
         outlook.requests().stream().flatMap(requests -> requests.findings().stream())
                 .filter(drift -> !drift.quantity().equals(RequestWatch.SCORE) && drift.logEvidence() >= STRONG)
-                .findFirst()
+                .filter(drift -> ofRequests || drift.quantity().equals(RequestWatch.ANSWERS)).findFirst()
                 .ifPresent(drift -> found.put(Finding.DRIFT, moved(drift.quantity())
                         + "; by chance it would in fewer than 1 of 1000 rollouts"));
         if (unusual(outlook.anomaly())) {
@@ -60,7 +65,7 @@ final class Signals {
 
     private static String moved(String quantity) {
         return switch (quantity) {
-            case "answers" -> "the canary gives some answers far more or less often than the stable version";
+            case RequestWatch.ANSWERS -> "the canary gives some answers far more or less often than the stable version";
             case "anomaly" -> "the canary gets more unusual requests than the stable version";
             default -> quantity + " has moved";
         };
@@ -209,7 +214,8 @@ final class Signals {
 
     /** The loss that the policy allows, in the unit of the metric's difference. */
     private static double allowed(AgentStatus.Metric metric) {
-        return allowed(metric, metric.rule().rollbackBeyond().orElse(new Boundary.Absolute(BigDecimal.ZERO)));
+        return allowed(metric,
+                AnalysisSettings.rollbackBeyond(metric.rule()).orElse(new Boundary.Absolute(BigDecimal.ZERO)));
     }
 
     private static double allowed(AgentStatus.Metric metric, Boundary margin) {

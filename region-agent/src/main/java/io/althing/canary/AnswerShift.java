@@ -13,13 +13,15 @@ import java.util.regex.Pattern;
  * differ in how sure they are and a little in what they answer, so a bet against equality would win on many a harmless version.
  *
  * <p>A class has its own cell, or shares one if there are many. A probability is class 1 or 0 in two ways, with a bet each: by its side of
- * 0.5, and by lot, which compares its mean. If stable's first answers hold other scores, every number is above or below their mean.
+ * 0.5, and by lot, which compares its mean. If stable's first answers hold other scores, every number is above, near or below their mean.
  * Answers must be of independent units. Not thread-safe.
  */
 public final class AnswerShift {
     private static final int LEARNED = 100;
     /** Sums in single precision leave the range of a probability: ten trees that agree give 1.0000001. */
     private static final double ROUNDING = 1e-4;
+    /** Where scores hardly vary, the smallest shift would put all of them on one side of the mean. */
+    private static final double NEAR = 0.05;
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][+-]?\\d{1,3})?");
 
     private final GroupBet bySide = new GroupBet();
@@ -73,8 +75,11 @@ public final class AnswerShift {
             return Math.floorMod(LongSet.hash(prediction), GroupBet.CELLS);
         }
         double value = number.getAsDouble();
-        if (measured || probability(value)) {
-            return value >= (measured ? mean : threshold) ? 1 : 0;
+        if (measured) {
+            return Math.abs(value - mean) <= NEAR * Math.abs(mean) ? 2 : value > mean ? 1 : 0;
+        }
+        if (probability(value)) {
+            return value >= threshold ? 1 : 0;
         }
         return Math.floorMod(Math.round(value), GroupBet.CELLS);
     }

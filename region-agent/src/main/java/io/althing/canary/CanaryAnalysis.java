@@ -256,11 +256,6 @@ public final class CanaryAnalysis {
         return metrics.values().stream().map(MetricProcess::ofStep).toList();
     }
 
-    /** The step's {@link #arrivals} at the canary. */
-    public long arrivedAtCanary() {
-        return ratio.canary();
-    }
-
     /** Whether the canary's share may be another in each check from now on, as under a bandit. Not part of a snapshot. */
     public void shifting(boolean share) {
         shifting = share;

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Everything the engine keeps about one metric. */
@@ -130,9 +131,18 @@ final class MetricProcess {
         return offGrid() || cut() || aboveCeiling();
     }
 
+    /** Whether stable's mean may look better than it is, so that a harmless canary would look worse. */
+    private boolean flattersStable() {
+        return cut() || (mean.isPresent() && guessed(MetricCounts::stable));
+    }
+
     private boolean aboveCeiling() {
-        return ceiling.stream().anyMatch(most -> Level
-                .of(settings.kind(), ofStep().plus(form.counts(open)).canary()).orElse(0) > most);
+        return guessed(MetricCounts::canary);
+    }
+
+    private boolean guessed(Function<MetricCounts, ArmCounts> arm) {
+        return ceiling.stream()
+                .anyMatch(most -> Level.guessed(settings.kind(), arm.apply(ofStep().plus(form.counts(open))), most));
     }
 
     void shifting(boolean share) {
@@ -187,7 +197,9 @@ final class MetricProcess {
                 || (scale instanceof Scale.Binary && Outage.in(open, past, totals.total() - shared.users(), badCell()));
         Cells lately = shared.before().total() >= Past.ENOUGH ? shared.before() : past;
         if (lately.total() >= Past.ENOUGH) {
-            rollback.close(observed(lately, declared, joined));
+            if (!flattersStable()) {
+                rollback.close(observed(lately, declared, joined));
+            }
             promote.filter(braid -> past.total() >= Past.ENOUGH && !stopped && !outage && !down && !distorted()
                     && telling()).ifPresent(braid -> braid.close(observed(past, declared, joined)));
             unbet = 0;
@@ -227,10 +239,12 @@ final class MetricProcess {
 
     /** Bets on harm alone, and not on quantiles: the first latencies are those of a cold process. */
     private void closeFirst(long joined) {
-        Optional<BetProcess.Observed> first = settings.kind() instanceof MetricKind.Rate || mean.isPresent()
-                ? FirstCheck.of(open, scale, joined + unbet)
-                        .or(() -> settings.limits().slo().flatMap(slo -> FirstCheck.alone(open, scale, joined + unbet)))
-                : Optional.empty();
+        Optional<BetProcess.Observed> first = settings.kind() instanceof MetricKind.Rate
+                || (mean.isPresent() && !flattersStable())
+                        ? FirstCheck.of(open, scale, joined + unbet)
+                                .or(() -> settings.limits().slo()
+                                        .flatMap(slo -> FirstCheck.alone(open, scale, joined + unbet)))
+                        : Optional.empty();
         first.ifPresent(rollback::close);
         unbet = first.isPresent() ? 0 : unbet + joined - 1;
     }

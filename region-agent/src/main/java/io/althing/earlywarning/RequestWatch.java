@@ -5,6 +5,7 @@ import io.althing.canary.Arm;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CanarySettings;
 import io.althing.canary.CountedUnits;
+import io.althing.canary.Directions;
 import io.althing.canary.HarmDirection;
 import io.althing.canary.Limits;
 import io.althing.canary.LongSet;
@@ -17,6 +18,7 @@ import io.althing.canary.StepStart;
 import io.althing.canary.Threshold;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Blob;
+import io.althing.serving.oip.AnswerSample;
 import io.althing.telemetry.Sighting;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -51,7 +53,8 @@ import java.util.zip.InflaterInputStream;
 public final class RequestWatch {
     /** The finding that the versions' scores differ at all, as those of most retrained models do. */
     public static final String SCORE = "score";
-    private static final String ANSWERS = "answers";
+    /** The finding that the canary gives some answers far more or less often than stable. */
+    public static final String ANSWERS = "answers";
     private static final String ANOMALY = "anomaly";
     private static final int UNIT_BYTES = 16 << 10;
     private static final int LEARNED_BYTES = 128 << 10;
@@ -60,6 +63,7 @@ public final class RequestWatch {
 
     private final CanaryAnalysis arms;
     private final AnswerShift answers = new AnswerShift();
+    private final Directions directions = new Directions();
     private final Map<String, ReferenceDrift> drifts = new LinkedHashMap<>();
     private final CountedUnits units = new CountedUnits(UNIT_BYTES);
     private final Optional<ReferenceProfile> profile;
@@ -115,6 +119,9 @@ public final class RequestWatch {
         input = usualInput(sightings).map(LongSet::hash).orElse(input);
         List<double[]> learn = new ArrayList<>();
         List<AnswerShift.Answer> given = new ArrayList<>();
+        boolean embeddings = directions.begun() || sightings.stream().filter(each -> each.arm() == Arm.STABLE)
+                .flatMap(each -> each.sight().answer().stream())
+                .anyMatch(answer -> answer.kind() == AnswerSample.Kind.EMBEDDING);
         for (Sighting sighting : sightings) {
             long unit = LongSet.hash(sighting.unit());
             boolean first = !units.contains(unit);
@@ -124,7 +131,7 @@ public final class RequestWatch {
                 compare(sighting).ifPresent(learn::add);
             }
             if (first || sighting.drawnAnew()) {
-                sighting.prediction().ifPresent(
+                (embeddings ? direction(sighting) : prediction(sighting)).ifPresent(
                         prediction -> given.add(new AnswerShift.Answer(sighting.arm(), sighting.unit(), prediction)));
             }
         }
@@ -132,6 +139,16 @@ public final class RequestWatch {
         answers.check(given);
         learn(learn);
         drifts.values().forEach(ReferenceDrift::evidence);
+    }
+
+    /** Of a batch, that of its first row. */
+    private static Optional<String> prediction(Sighting sighting) {
+        return sighting.prediction().or(() -> sighting.sight().answer().flatMap(AnswerSample::prediction));
+    }
+
+    private Optional<String> direction(Sighting sighting) {
+        return sighting.sight().answer().flatMap(answer -> directions.of(sighting.arm(), answer.vector()))
+                .map(direction -> Integer.toString(direction.ordinal()));
     }
 
     private static Optional<String> usualInput(List<Sighting> sightings) {
@@ -218,6 +235,9 @@ public final class RequestWatch {
             for (ReferenceDrift drift : drifts.values()) {
                 out.writeLong(drift.missing());
             }
+            if (directions.begun()) {
+                directions.save(out);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -296,6 +316,9 @@ public final class RequestWatch {
             for (ReferenceDrift drift : drifts.values()) {
                 drift.missed(rest.readLong());
             }
+        }
+        if (rest.available() > 0) {
+            directions.load(rest);
         }
     }
 

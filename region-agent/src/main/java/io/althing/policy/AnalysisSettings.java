@@ -17,13 +17,16 @@ import io.althing.registry.RegionPolicy;
 import io.althing.registry.rules.Policies;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What a policy's analysis means to the canary engine. */
 public final class AnalysisSettings {
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
     private static final double NEGLIGIBLE_MILLIS = 5;
+    private static final BigDecimal HALF = new BigDecimal("0.5");
 
     private AnalysisSettings() {}
 
@@ -39,7 +42,7 @@ public final class AnalysisSettings {
                         && Policies.waitsForPerson(policy, step) && Policies.nextWeightStep(policy, step).stream()
                                 .allMatch(next -> Policies.weightAt(policy, next) == StepStart.FULL));
         return rule.mode() != MetricRule.Mode.DRY_RUN
-                && !(shadow && MetricNames.source(rule) == MetricNames.Source.BUSINESS);
+                && !(shadow && MetricNames.ofUsersActions(rule));
     }
 
     /**
@@ -83,9 +86,27 @@ public final class AnalysisSettings {
         };
         HarmDirection bad = rule.bad() == MetricRule.Bad.INCREASE ? HarmDirection.INCREASE : HarmDirection.DECREASE;
         return new MetricSettings(rule.name(), kind(rule, negligible), bad,
-                new Limits(rule.rollbackBeyond().map(AnalysisSettings::boundary).orElse(Threshold.ZERO),
+                new Limits(rollbackBeyond(rule).map(AnalysisSettings::boundary).orElse(Threshold.ZERO),
                         rule.promoteWithin().map(AnalysisSettings::boundary), rule.slo()),
                 new Standing(rule.share(), role));
+    }
+
+    /**
+     * The harm that a metric allows. No two models agree always, so without a margin {@code agreement} may fall to its {@code slo}, by half of its
+     * {@code promoteWithin}, and to one half at most.
+     */
+    public static Optional<Boundary> rollbackBeyond(MetricRule rule) {
+        if (rule.rollbackBeyond().isPresent() || !MetricNames.isAgreement(rule)) {
+            return rule.rollbackBeyond();
+        }
+        Optional<BigDecimal> proven = rule.promoteWithin().map(margin -> switch (margin) {
+            case Boundary.Absolute _,Boundary.Relative _ -> margin.value();
+            case Boundary.Ratio _ -> BigDecimal.ONE.subtract(margin.value());
+            case Boundary.OddsRatio _ -> BigDecimal.ZERO;
+        });
+        return Optional.of(new Boundary.Absolute(
+                Stream.concat(rule.slo().map(BigDecimal.ONE::subtract).stream(), proven.map(HALF::multiply).stream())
+                        .reduce(HALF, BigDecimal::min)));
     }
 
     /**
@@ -126,7 +147,7 @@ public final class AnalysisSettings {
         String quantile = rule.quantile().map(q -> " of quantile " + plain(q)).orElse("");
         String cap = rule.cap().map(c -> " of values up to " + plain(c)).orElse("");
         return direction + quantile + cap + " beyond "
-                + text(rule.rollbackBeyond().orElse(new Boundary.Absolute(BigDecimal.ZERO)));
+                + text(rollbackBeyond(rule).orElse(new Boundary.Absolute(BigDecimal.ZERO)));
     }
 
     /** What a metric's counts stand for, in canonical text. One region can judge another's counts exactly when this text agrees. */

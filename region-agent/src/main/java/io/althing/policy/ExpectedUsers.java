@@ -50,7 +50,7 @@ final class ExpectedUsers {
     /** The metric's value on stable: a share of users, or the middle of the quantity. */
     private static double usual(MetricRule rule) {
         if (rule.kind() == MetricRule.Kind.RATE) {
-            if (MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.slo().isEmpty()) {
+            if (MetricNames.ofUsersActions(rule) && rule.slo().isEmpty()) {
                 return BUSINESS_RATE;
             }
             boolean rises = rule.bad() == MetricRule.Bad.INCREASE;
@@ -101,7 +101,7 @@ final class ExpectedUsers {
     void arrive(CanaryAnalysis analysis, double usersPerSecond, DoubleToLongFunction arrivals, boolean copies) {
         long users = arrivals
                 .applyAsLong(delay(rule, copies).map(window -> remembered(usersPerSecond, window)).orElse(1.0));
-        if (copies && MetricNames.source(rule) == MetricNames.Source.BUSINESS) {
+        if (copies ? MetricNames.ofUsersActions(rule) : MetricNames.isAgreement(rule)) {
             analysis.returned(arm, rule.name(), users);
             return;
         }

@@ -1,6 +1,7 @@
 package io.althing.policy;
 
 import io.althing.canary.StepStart;
+import io.althing.registry.Agreement;
 import io.althing.registry.Boundary;
 import io.althing.registry.MetricNames;
 import io.althing.registry.MetricRule;
@@ -43,14 +44,14 @@ public final class PolicyDoubts {
         Stream<String> metrics = policy.analysis().metrics().stream().flatMap(rule -> Stream
                 .of(percent(rule), availability(rule), latency(rule), percentile(rule), noMargin(rule), beyondCap(rule),
                         withinCap(rule), mistakes(rule), tooLate(policy, rule), lossAsRatio(rule),
-                        onlyCopies(policy, rule))
+                        onlyCopies(policy, rule), agreement(policy, rule))
                 .flatMap(Function.identity()));
         Stream<String> windows = Stream.of(policy.gates().windows()).filter(PolicyDoubts::neverOpen)
                 .map(closed -> "gates.windows allow no step within a year, so every rollout waits for"
                         + " `rollout promote --reason`; shorten a deny window, or move an allow window");
         return Stream.of(required, metrics, tooRare(policy.analysis()),
                 policy.testers().stream().flatMap(PolicyDoubts::unsendable), windows, withoutCanary(policy),
-                unwatched(policy)).flatMap(Function.identity());
+                unwatched(policy), nothingMirrored(policy)).flatMap(Function.identity());
     }
 
     /** False also if it takes too many windows to tell. */
@@ -163,11 +164,31 @@ public final class PolicyDoubts {
                         + BigDecimal.ONE.subtract(bound.value()).toPlainString() + "}");
     }
 
+    private static boolean mirrors(RegionPolicy policy) {
+        return policy.steps().stream().anyMatch(RegionPolicy.Step.Mirror.class::isInstance);
+    }
+
+    private static Stream<String> agreement(RegionPolicy policy, MetricRule rule) {
+        if (MetricNames.isAgreement(rule) && !mirrors(policy)) {
+            return Stream.of("agreement is measured on mirrored requests, and every step waits for its values;"
+                    + " begin with a step such as {mirror: 50}");
+        }
+        return rule.name().equals(MetricNames.AGREEMENT) && !MetricNames.isAgreement(rule) && mirrors(policy)
+                ? Stream.of("the gateway measures agreement only with kind: rate, bad: decrease and no labelWindow")
+                : Stream.empty();
+    }
+
+    private static Stream<String> nothingMirrored(RegionPolicy policy) {
+        return policy.agreement().equals(Agreement.USUAL) || mirrors(policy)
+                ? Stream.empty()
+                : Stream.of("analysis.agreement can have no effect, since no step mirrors requests");
+    }
+
     private static Stream<String> onlyCopies(RegionPolicy policy, MetricRule rule) {
         List<RegionPolicy.Step> compared = policy.steps().stream()
                 .filter(step -> step.basisPoints() > 0 && step.basisPoints() < StepStart.FULL).toList();
         return !compared.isEmpty() && compared.stream().allMatch(RegionPolicy.Step.Mirror.class::isInstance)
-                && MetricNames.source(rule) == MetricNames.Source.BUSINESS && rule.promoteWithin().isPresent()
+                && MetricNames.ofUsersActions(rule) && rule.promoteWithin().isPresent()
                 && AnalysisSettings.decides(policy, rule)
                         ? Stream.of("copies of requests cannot prove the promoteWithin of " + rule.name()
                                 + "; add a setWeight below 100, or leave it to a person by {pause: {}}")

@@ -1,5 +1,6 @@
 package io.althing.policy;
 
+import io.althing.registry.Agreement;
 import io.althing.registry.BasisPoints;
 import java.util.Optional;
 import java.util.Arrays;
@@ -42,7 +43,12 @@ final class RegionPolicyReader {
                 others).with(
                         new RegionPolicy.Safeguards(spec.millis("probation.duration"),
                                 spec.word("watch.onAlarm", RegionPolicy.OnAlarm.class),
-                                spec.flag("gates.allowUrgent")));
+                                spec.flag("gates.allowUrgent"), agreement(spec.at("analysis.agreement"))));
+    }
+
+    private static Optional<Agreement> agreement(Fields rule) {
+        var written = new Agreement(rule.optional("tolerance", rule::decimal), rule.optional("cosine", rule::decimal));
+        return Optional.of(written).filter(any -> !any.equals(Agreement.USUAL));
     }
 
     /** Every strategy is a way to write steps. */

@@ -142,6 +142,10 @@ public final class WrittenPolicy {
             }
         });
         analysis(policy.analysis(), spec.putObject("analysis"));
+        policy.agreement().tolerance()
+                .ifPresent(value -> spec.withObject("/analysis/agreement").put("tolerance", number(value)));
+        policy.agreement().cosine()
+                .ifPresent(value -> spec.withObject("/analysis/agreement").put("cosine", number(value)));
         spec.putObject("probation").put("duration", Durations.text(policy.probation().toMillis()));
         spec.putObject("watch").put("onAlarm", Fields.camel(policy.onAlarm()));
         gates(policy.gates(), spec.putObject("gates").put("allowUrgent", policy.allowsUrgent()));

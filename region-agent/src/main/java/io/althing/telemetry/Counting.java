@@ -1,6 +1,7 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
+import io.althing.registry.MetricNames;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.gateway.TrafficObserver;
 import io.althing.serving.route.ArmKey;
@@ -184,10 +185,11 @@ final class Counting implements TrafficObserver.ArmObserver {
             case FURTHER, LEFT_OUT -> FeedbackJoin.Part.FURTHER;
         };
         if (meeting == StepUnits.Meeting.NEW) {
-            if (key.rollout().map(rollout -> telemetry.units(key.model(), rollout).quick.timed(request)).orElse(true)) {
+            if (key.rollout().map(rollout -> telemetry.units(key.model(), rollout).quick.timed(request)).orElse(true)
+                    && !request.metrics().crowded()) {
                 counters.took(request.worked());
             }
-            counters.count(request.failed(), mirrored ? Map.of() : request.metrics().values(),
+            counters.count(request.failed(), mirrored ? agreement(request) : request.metrics().values(),
                     telemetry.judged(key.model()));
             sighted(request);
         } else if (meeting == StepUnits.Meeting.RETURNED) {
@@ -203,6 +205,14 @@ final class Counting implements TrafficObserver.ArmObserver {
         } else if (meeting != StepUnits.Meeting.LEFT_OUT) {
             telemetry.join(key.model()).predicted(prediction(request), part, telemetry.now());
         }
+    }
+
+    /** The only value that a mirrored step has: users act on stable's answers. */
+    private Map<String, Double> agreement(RequestOutcome request) {
+        Double agrees = request.metrics().values().get(MetricNames.AGREEMENT);
+        return agrees != null && key.arm().orElseThrow() == Arm.CANARY
+                ? Map.of(MetricNames.AGREEMENT, agrees)
+                : Map.of();
     }
 
     /** A copy whose original failed is like a failure of stable: its user has nothing to label. */

@@ -106,7 +106,7 @@ public final class FeedbackJoin {
     private long sampledAt;
     private long requests;
     private int split;
-    private int stepBegan;
+    private Optional<CanaryShare> routed = Optional.empty();
     private long leftOut;
     private Optional<String> unequal = Optional.empty();
 
@@ -169,7 +169,7 @@ public final class FeedbackJoin {
         boolean known = index.has(prediction.requestId());
         if (!known || !sentTwice(prediction, part)) {
             note(known ? JoinedRequest.renamed(prediction, requests) : prediction, part,
-                    new JoinedRequest.Moment(requests++, now, split));
+                    new JoinedRequest.Moment(requests++, now, split), now);
         }
     }
 
@@ -207,13 +207,13 @@ public final class FeedbackJoin {
         return last != null && !last.decided() && last.split == split && last.standsFor(prediction, part);
     }
 
-    private void note(Prediction prediction, Part part, JoinedRequest.Moment moment) {
+    private void note(Prediction prediction, Part part, JoinedRequest.Moment moment, long now) {
         boolean first = part.first() && prediction.rollout().isPresent();
         JoinedRequest before = first ? firstOfUnit.get(prediction.unit()) : null;
         var request = new JoinedRequest(prediction, part, moment, before == null || before.decided() ? null : before);
         index.add(request);
         undecided.addLast(request);
-        judged.came(request);
+        judged.came(request, now);
         if (first) {
             firstOfUnit.put(prediction.unit(), request);
         }
@@ -258,6 +258,11 @@ public final class FeedbackJoin {
     synchronized void newWeight(CanaryShare share, long now) {
         judgeOld(now);
         newSplit();
+        routed = Optional.of(share);
+        withdrawMoved(share);
+    }
+
+    private void withdrawMoved(CanaryShare share) {
         if (share.live() > 0 && share.live() < Bucketing.BUCKETS) {
             withdraw(share.rollout(), request -> (request.arm() == Arm.CANARY) != (Bucketing.bucket(share.salt(),
                     request.unit()) < share.live()));
@@ -268,7 +273,6 @@ public final class FeedbackJoin {
     synchronized void newStep(RolloutId rollout, Predicate<String> drawnAnew, long now) {
         judgeOld(now);
         newSplit();
-        stepBegan = split;
         leavers.clear();
         unequal = Optional.empty();
         withdraw(rollout, request -> drawnAnew.test(request.unit()));
@@ -351,12 +355,28 @@ public final class FeedbackJoin {
         return judged.take(rollout);
     }
 
-    /** The units of a rollout that count in this step, under whichever of its weights, and are not judged yet. */
-    synchronized List<String> awaited(RolloutId rollout) {
-        return undecided.stream()
-                .filter(request -> request.counts() && request.split >= stepBegan
-                        && request.prediction.rollout().equals(Optional.of(rollout)))
-                .map(request -> request.prediction.unit()).toList();
+    /** The requests of a rollout that are not judged yet. */
+    synchronized AwaitedRequests awaited(RolloutId rollout, long now) {
+        return new AwaitedRequests(undecided.stream()
+                .filter(request -> request.comparing() && request.prediction.rollout().equals(Optional.of(rollout)))
+                .map(request -> new AwaitedRequests.Request(request.prediction, request.part, new JoinedRequest.Moment(
+                        requests - request.number, now - request.assignedAt, split - request.split), request.told()))
+                .toList());
+    }
+
+    /** Awaits these requests again, in place of the rollout's since the start. The weight may have changed meanwhile. */
+    synchronized void resume(RolloutId rollout, AwaitedRequests awaited, long now) {
+        forget(rollout);
+        List<JoinedRequest> since = List.copyOf(undecided);
+        undecided.clear();
+        for (AwaitedRequests.Request stored : awaited.requests()) {
+            JoinedRequest.Moment ago = stored.ago();
+            note(stored.prediction(), stored.part(),
+                    new JoinedRequest.Moment(requests - ago.number(), now - ago.nanos(), split - ago.split()), now);
+            undecided.getLast().resume(stored.told());
+        }
+        undecided.addAll(since);
+        routed.filter(share -> share.rollout().equals(rollout)).ifPresent(this::withdrawMoved);
     }
 
     /** A rollout ended: its requests count for nobody any more, though labels still find the latest. The next one begins with all units. */

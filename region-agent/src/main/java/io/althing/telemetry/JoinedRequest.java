@@ -15,6 +15,14 @@ final class JoinedRequest {
     /** When a request came: its number, monotonic nanoseconds, and under which traffic split. */
     record Moment(long number, long nanos, int split) {}
 
+    /**
+     * What has come of it so far.
+     *
+     * @param labelAfter how many requests after it the one came that its label is of
+     */
+    record Told(@Nullable LabelMatch own, @Nullable LabelMatch label, long labelAfter, Map<String, Double> values,
+            Map<String, Double> doubted, boolean withdrawn, boolean excused, boolean refused) {}
+
     final FeedbackJoin.Prediction prediction;
     final FeedbackJoin.Part part;
     final long number;
@@ -43,6 +51,21 @@ final class JoinedRequest {
         this.assignedAt = moment.nanos();
         this.split = moment.split();
         this.before = before;
+    }
+
+    Told told() {
+        return new Told(own, label, label == null ? 0 : labelOf - number, values, doubted, withdrawn, excused, refused);
+    }
+
+    void resume(Told told) {
+        own = told.own();
+        label = told.label();
+        labelOf = number + told.labelAfter();
+        values = told.values();
+        doubted = told.doubted();
+        withdrawn = told.withdrawn();
+        excused = told.excused();
+        refused = told.refused();
     }
 
     /** Callers may give many requests one id, such as their session's: it is then no more than a name. */

@@ -109,8 +109,9 @@ final class JudgedRequests {
         metrics = Set.copyOf(names);
     }
 
-    void came(JoinedRequest request) {
-        if (window > PROMPT && request.part == FeedbackJoin.Part.EVIDENCE) {
+    /** One that came before a restart may have had its values taken. */
+    void came(JoinedRequest request, long now) {
+        if (window > PROMPT && now - request.assignedAt <= PROMPT && request.part == FeedbackJoin.Part.EVIDENCE) {
             young.addLast(request);
         }
     }

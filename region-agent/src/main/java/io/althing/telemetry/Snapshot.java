@@ -10,19 +10,22 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Who was counted at one moment. Taking it only copies the sets of units, since requests wait meanwhile; sorting a million takes many times as long, and is
+ * Who was counted at one moment, and whose labels are awaited. Taking it only copies the sets of units, since requests wait meanwhile; sorting a million takes many times as long, and is
  * left to whoever first asks for the {@link #bytes}.
  */
 public final class Snapshot {
     private final ByteArrayOutputStream rest = new ByteArrayOutputStream();
     private final Queue<Part> parts = new ArrayDeque<>();
+    private AwaitedRequests awaited;
     private byte[] bytes = new byte[0];
     /** For all that is no set. */
     final DataOutput out = new DataOutputStream(rest);
 
     private record Part(byte[] before, long[] members) {}
 
-    Snapshot() {}
+    Snapshot(AwaitedRequests awaited) {
+        this.awaited = awaited;
+    }
 
     /** Appends the set as {@link LongSet#save} would. */
     void add(LongSet set) {
@@ -41,6 +44,8 @@ public final class Snapshot {
     private byte[] pack() {
         var all = new ByteArrayOutputStream();
         try (var packed = new DataOutputStream(all)) {
+            awaited.save(packed);
+            awaited = AwaitedRequests.NONE;
             for (Part part = parts.poll(); part != null; part = parts.poll()) {
                 packed.write(part.before());
                 LongSet.save(part.members(), packed);

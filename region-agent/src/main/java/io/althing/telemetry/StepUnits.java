@@ -9,7 +9,6 @@ import java.io.DataOutput;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
@@ -30,7 +29,7 @@ final class StepUnits {
         RETURNED,
         /** A further one. */
         FURTHER,
-        /** A further one of a unit whose label was awaited when the agent ended. */
+        /** A further one of a unit whose awaited label the stored analysis lacks, as those of earlier releases do. */
         LABEL_LOST,
         /** Like {@link #LABEL_LOST}, of a unit that proves nothing new. */
         RETURN_LOST,
@@ -281,18 +280,14 @@ final class StepUnits {
         return sample.share();
     }
 
-    /** @param awaited units of this step whose labels are awaited, and would be lost with the process */
-    synchronized Snapshot snapshot(Collection<String> awaited) {
-        var snapshot = new Snapshot();
+    synchronized Snapshot snapshot(AwaitedRequests awaited) {
+        var snapshot = new Snapshot(awaited);
         DataOutput out = snapshot.out;
         try {
             out.writeByte(FORMAT);
             out.writeByte(sample.halvings());
             placement.save(out);
-            var lost = new LongSet();
-            unlabelled.forEach(lost::add);
-            awaited.forEach(unit -> lost.add(id(unit)));
-            Stream.of(earlier, step, lost).forEach(snapshot::add);
+            Stream.of(earlier, step, unlabelled).forEach(snapshot::add);
             out.writeBoolean(placement.mirrored());
             Stream.of(turnedAway, delayed).forEach(snapshot::add);
             visits.save(out);

@@ -1,6 +1,7 @@
 package io.althing.telemetry;
 
 import io.althing.canary.Arm;
+import io.althing.registry.Agreement;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
@@ -36,6 +37,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
     private final Map<ArmKey, Counting> arms = new ConcurrentHashMap<>();
     private final Map<ModelName, FeedbackJoin> joins = new ConcurrentHashMap<>();
     private final Map<ModelName, Set<String>> judged = new ConcurrentHashMap<>();
+    private final Map<ModelName, Agreement> agreements = new ConcurrentHashMap<>();
     private final Map<Trial, StepUnits> units = new ConcurrentHashMap<>();
     private final Map<Trial, Sightings> sightings = new ConcurrentHashMap<>();
     private final Map<Trial, LongAdder[]> mirrors = new ConcurrentHashMap<>();
@@ -181,6 +183,16 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
         return rates.computeIfAbsent(model, name -> new RequestRate(nanoClock.getAsLong()));
     }
 
+    /** From now on the answers to the model's mirrored requests are compared by this rule. */
+    public void agreeWithin(ModelName model, Agreement rule) {
+        agreements.put(model, rule);
+    }
+
+    @Override
+    public Optional<Agreement> agreement(ModelName model) {
+        return Optional.ofNullable(agreements.get(model));
+    }
+
     /** Answers to mirrored requests that both versions gave, and how many differed. */
     public record Mirrored(long compared, long different) {}
 
@@ -223,7 +235,7 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
 
     /** Who was counted in a rollout, for {@link #resume} after a restart. */
     public Snapshot counted(ModelName model, RolloutId rollout) {
-        return units(model, rollout).snapshot(join(model).awaited(rollout));
+        return units(model, rollout).snapshot(join(model).awaited(rollout, now()));
     }
 
     /**
@@ -232,11 +244,12 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
      * @throws IllegalArgumentException if the bytes are not of {@link #counted}
      */
     public void resume(ModelName model, RolloutId rollout, byte[] counted) {
-        units(model, rollout).resume(counted);
+        AwaitedRequests.Stored stored = AwaitedRequests.of(rollout, counted);
+        units(model, rollout).resume(stored.units());
         units(model, rollout).resumes(now());
         arms(model, rollout).forEach(arm -> arm.cohorts.drain());
         sightings.remove(new Trial(model, rollout));
-        join(model).forget(rollout);
+        join(model).resume(rollout, stored.awaited(), now());
     }
 
     /**

@@ -14,6 +14,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Values that were counted as others prove no safety, also after the user has done what the status advises. */
 class DistortedValuesTest {
@@ -69,6 +71,29 @@ class DistortedValuesTest {
     private static ArmWindow earning(double most, double oneInTen) {
         return new ArmWindow(1_000, 0, List.of(), LabelCounts.NONE, List.of(new Measured("profit",
                 List.of(new Measured.ValueCount(oneInTen, 100), new Measured.ValueCount(most, 900)))), Outcomes.NONE);
+    }
+
+    @Test
+    void the_version_with_the_smaller_losses_is_not_rolled_back_for_their_being_cut() {
+        RolloutAnalysis analysis = analysis("{name: profit, kind: mean, cap: 20, bad: decrease}");
+
+        assertThat(after(25, analysis, earning(10, -80), earning(6, -1))).isEqualTo(AnalysisResult.PARTIAL);
+    }
+
+    private static ArmWindow taking(long most, long oneInTen) {
+        return new ArmWindow(300, 0, List.of(new ArmWindow.LatencyCount(most * 1_000, 270),
+                new ArmWindow.LatencyCount(oneInTen * 1_000, 30)), LabelCounts.NONE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 90, 40, 90, PROMOTE", "40, 90, 40, 150, PARTIAL", "20, 150, 80, 90, DOUBTFUL"})
+    void a_mean_with_a_tail_above_the_last_bucket_decides_nothing(long stable, long stableTail, long canary,
+            long canaryTail, AnalysisResult expected) {
+        RolloutAnalysis analysis = analysis("{name: latency, kind: mean, cap: 1000, bad: increase,"
+                + " rollbackBeyond: {ratio: 1.2}, promoteWithin: {ratio: 1.5}}");
+        analysis.hindrances().lastBucket(Optional.of(Duration.ofMillis(100)));
+
+        assertThat(after(25, analysis, taking(stable, stableTail), taking(canary, canaryTail))).isEqualTo(expected);
     }
 
     @Test

@@ -218,12 +218,14 @@ class InterruptedUsersTest {
         users.step(0, 5_000);
         List<String> all = newUsers(100);
         all.forEach(users::ask);
+        long before = all.stream().filter(users::onCanary).count();
         users.route(5_500);
+        long moved = all.stream().filter(users::onCanary).count() - before;
         users.restart(5_500);
         all.forEach(user -> users.label(users.ask(user), true));
 
         ArmWindows counted = users.counted();
-        assertThat(counted.stable().labels().labelled() + counted.canary().labels().labelled()).isEqualTo(100);
+        assertThat(counted.stable().labels().labelled() + counted.canary().labels().labelled()).isEqualTo(100 - moved);
     }
 
     @Test

@@ -69,7 +69,7 @@ class RestartedAnalysisTest extends UsersStory {
     }
 
     @Test
-    void the_time_whose_labels_were_lost_is_given_back() {
+    void labels_awaited_at_a_restart_prove_a_margin_in_time() {
         policy(steps("{setWeight: 25}"), BRISK + ", onInconclusive: rollback",
                 ERRORS + "," + ACCURACY.replace("3s", "11s"));
         rollsOutFor(10);
@@ -79,7 +79,7 @@ class RestartedAnalysisTest extends UsersStory {
     }
 
     @Test
-    void users_whose_labels_were_lost_count_after_a_second_restart_too() {
+    void awaited_labels_count_after_a_second_restart_too() {
         policy(QUARTER, BRISK.replace("20s", "60s"), ERRORS + "," + ACCURACY.replace("3s", "15s"));
         users.regulars = 600;
         world.rollout(World.V3, AP);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Users whose requests a restart has lost are no evidence for business metrics, whether they come back or not. */
+/** A user's first values count, whether a restart or an outage comes between. */
 class ReturningBuyersTest {
     private static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.1}}";
     private static final String REVENUE = "{name: value, kind: mean, cap: 50, bad: decrease, labelWindow: 1m}";
@@ -38,7 +38,7 @@ class ReturningBuyersTest {
 
     @ParameterizedTest
     @CsvSource({"1m, 1", "1m, 2", "90s, 1", "90s, 2"})
-    void new_users_bring_the_values_and_those_who_come_back_only_labels(String window, int restarts) {
+    void those_who_come_back_after_a_restart_count_by_their_first_values(String window, int restarts) {
         JudgedUsers users = restarted(REVENUE.replace("1m", window), restarts);
         for (String user : regular) {
             String request = users.ask(user);
@@ -49,20 +49,11 @@ class ReturningBuyersTest {
 
         ArmWindows counted = users.counted();
         ArmWindow both = counted.stable().plus(counted.canary());
-        assertThat(both.outcomes().entered()).isEqualTo(300);
+        assertThat(both.outcomes().entered()).isEqualTo(2_300);
         assertThat(both.outcomes().values())
-                .containsExactly(new Measured("value", List.of(new Measured.ValueCount(7, 300))));
+                .containsExactly(new Measured("value",
+                        List.of(new Measured.ValueCount(7, 300), new Measured.ValueCount(20, 2_000))));
         assertThat(both.labels().labelled()).isEqualTo(regular.size());
-    }
-
-    @Test
-    void without_new_users_the_step_waits_and_says_why() {
-        JudgedUsers users = restarted(REVENUE, 1);
-        users.goesOn();
-        regular.forEach(user -> users.value(users.ask(user), 20));
-        AnalysisState waiting = users.check();
-        assertThat(waiting.stepCanary()).isZero();
-        assertThat(waiting.words()).contains("has restarted", "start the rollout again");
     }
 
     /** Stable turns these users away when they first come; then all return and buy. */
@@ -94,7 +85,7 @@ class ReturningBuyersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {", labelWindow: 1m", ", labelWindow: 12h", ""})
+    @ValueSource(strings = {", labelWindow: 1m", ""})
     void a_step_waits_for_new_users_if_stable_was_down_when_all_regular_users_came(String window) {
         var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace(", labelWindow: 1m", window));
         users.step(0, 5_000);
@@ -149,7 +140,7 @@ class ReturningBuyersTest {
     }
 
     @Test
-    void a_step_does_not_wait_for_a_long_window_because_stable_turned_one_user_away() {
+    void a_step_waits_for_no_new_users_because_stable_turned_one_user_away() {
         var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace("1m", "12h"));
         users.step(0, 5_000);
         users.askInVain(regular.stream().filter(user -> !users.onCanary(user)).findFirst().orElseThrow(), false);
@@ -158,36 +149,26 @@ class ReturningBuyersTest {
             users.check();
         }
 
-        assertThat(users.check().result()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
+        assertThat(users.check().words()).doesNotContain("turned users away");
     }
 
     @Test
-    void a_metric_without_a_margin_holds_its_step_up_until_new_users_have_replaced_the_lost_ones() {
+    void values_that_were_awaited_at_a_restart_roll_back_a_version_that_sells_nothing() {
         var users = new JudgedUsers("{abTest: {}}", ERRORS + ", " + REVENUE.replace("1m", "1h"));
         users.step(0, 2_500);
-        for (List<String> half : List.of(regular.subList(0, 1_000), regular.subList(1_000, 2_000))) {
-            half.forEach(user -> users.value(users.ask(user), users.onCanary(user) ? 0 : 20));
-            assertThat(users.check().figures()).doesNotContain("restart");
-        }
+        regular.forEach(user -> users.value(users.ask(user), users.onCanary(user) ? 0 : 20));
+        users.check();
         users.restart(2_500);
         users.goesOn();
-        regular.forEach(users::ask);
+        assertThat(users.check().words()).startsWith("value has no values yet");
 
-        AnalysisState waiting = users.check();
-        assertThat(waiting.result()).isEqualTo(AnalysisState.AnalysisResult.PARTIAL);
-        assertThat(waiting.words()).startsWith("value is known of 0 of the canary's users, and needs 20");
-
-        named("new", 200).forEach(user -> users.value(users.ask(user), 20));
         users.passes(Duration.ofHours(1));
-        AnalysisState passed = users.check();
-        assertThat(passed.result()).isEqualTo(AnalysisState.AnalysisResult.PROMOTE);
-        assertThat(passed.words()).contains("has restarted");
-        assertThat(passed.figures()).contains("restart");
+        assertThat(users.check().result()).isEqualTo(AnalysisState.AnalysisResult.ROLLBACK);
     }
 
     @ParameterizedTest
     @CsvSource({"1m, 2000, false", "1m, 12, false", "1h, 0, false", "1h, 2000, true"})
-    void a_restart_holds_nothing_up_if_it_lost_nobody_or_the_step_sends_copies(String window, int count,
+    void a_restart_holds_nothing_up(String window, int count,
             boolean copies) {
         var users = new JudgedUsers(
                 copies
@@ -212,21 +193,6 @@ class ReturningBuyersTest {
         users.goesOn();
         named("new", 1_000).forEach(users::ask);
 
-        assertThat(users.check().figures()).hasSizeBetween(900, 1_000).contains("restart", "error_rate").endsWith(")");
-    }
-
-    @Test
-    void the_restart_is_named_until_the_metric_is_proven_also_in_later_steps() {
-        JudgedUsers users = restarted(REVENUE.replace("bad:", "promoteWithin: {relative: 0.05}, bad:"), 1);
-        users.goesOn();
-        named("new", 150).forEach(user -> users.value(users.ask(user), 20));
-        assertThat(users.check().words()).contains("not yet shown", "has restarted");
-
-        users.step(1, 2_600);
-        regular.forEach(user -> users.value(users.ask(user), 20));
-        assertThat(users.check().words()).contains("not yet shown", "has restarted");
-
-        named("later", 20_000).forEach(user -> users.value(users.ask(user), 20));
-        assertThat(users.check().words()).contains("within its margin").doesNotContain("restart");
+        assertThat(users.check().figures()).hasSizeBetween(900, 1_000).contains("error_rate").endsWith(")");
     }
 }

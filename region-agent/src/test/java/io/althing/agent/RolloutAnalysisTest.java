@@ -106,7 +106,7 @@ class RolloutAnalysisTest extends AnalysisSetUp {
 
         assertThat(analysis.state().stepCanary()).isEqualTo(120);
         assertThat(analysis.state().evidence().rollback()).isEqualTo(LogWealth.ONE);
-        assertThat(analysis.state().result()).isEqualTo(AnalysisState.AnalysisResult.CONTINUE);
+        assertThat(analysis.state().words()).contains("has no values yet");
     }
 
     @Test

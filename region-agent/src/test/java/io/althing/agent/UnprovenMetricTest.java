@@ -37,7 +37,8 @@ class UnprovenMetricTest extends UsersStory {
         users.buying = Map.of(V1, 0.1, V2, 0.1);
         RolloutId id = world.rollout(V2, AP);
         world.passes(15_000);
-        assertThat(analysis().state().words()).doesNotContain("every gating metric").contains("not shown to be safe");
+        assertThat(analysis().state().words()).doesNotContain("every gating metric")
+                .contains(choice == Vote.Choice.KEEP ? "not shown to be safe" : "bought has no values yet");
         assertThat(StatusPage.json(world.station(AP).status())).contains("\"figures\":\"").contains(" points (");
 
         world.callVote(id);

@@ -38,6 +38,10 @@ final class Users {
     double outage;
     boolean labelsOfAnotherKind;
     String otherLabel = "cat";
+    /** What the new version answers to everybody; the stable one answers 1. */
+    String canaryAnswers = "1";
+    /** The share of mirrored requests whose answers agree. */
+    double agreeing = 1;
     /** The share who buy, by the version whose answer they got. */
     Map<VersionId, Double> buying = Map.of();
     /** Whether somebody else splits the traffic, and tells the telemetry nothing of it. */
@@ -105,11 +109,18 @@ final class Users {
         telemetry.arm(new ArmKey(DIGITS, version, split.canary().map(CanaryShare::rollout), Optional.of(arm)))
                 .answered(new RequestOutcome(id, user, TrafficSplit.Cause.BUCKET, failed && failuresReported, 2_000_000,
                         Optional.of(fallback && (failed || away) ? V1 : version).filter(answers -> !lost),
-                        failed || away ? Optional.empty() : Optional.of("1"), Optional.empty(), RequestMetrics.NONE,
+                        failed || away ? Optional.empty() : Optional.of(arm == Arm.CANARY ? canaryAnswers : "1"),
+                        Optional.empty(), seen(copied),
                         new RequestOutcome.Part(!away, 0, split.canary())));
         double bought = random.nextDouble() < buying.getOrDefault(choice.version(), 0.0) ? 1 : 0;
         telemetry.label(new FeedbackSink.Feedback(DIGITS, new FeedbackSink.Key.ByRequest(id), label(version),
                 Map.of("bought", bought)));
+    }
+
+    private RequestMetrics seen(boolean copied) {
+        boolean agrees = !copied || agreeing == 1 || random.nextDouble() < agreeing;
+        return new RequestMetrics(copied ? Map.of("agreement", agrees ? 1.0 : 0.0) : Map.of(),
+                Optional.of(RequestMetrics.Sight.UNSEEN));
     }
 
     private boolean meetsOutage() {

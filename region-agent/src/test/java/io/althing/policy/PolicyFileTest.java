@@ -123,7 +123,7 @@ class PolicyFileTest {
                 "eu-west.yaml:8: spec.strategy.canary.steps[0].setWeight is 0.005: must be a multiple of 0.01",
                 "eu-west.yaml:9: spec.strategy.canary.steps[1].pause.duration is 20 minutes: must be whole number and unit: 500ms, 30s, 10m, 2h",
                 "eu-west.yaml:10: spec.strategy.canary.steps[2] is {\"setWeight\":100,\"pause\":{}}: must have exactly one of setWeight, mirror, pause",
-                "eu-west.yaml:12: spec.analysis.minSampleSze is 400: is not a field of a policy; here one may write interval, minSampleSize, maxDuration, alpha, onInconclusive, onNoData, metrics",
+                "eu-west.yaml:12: spec.analysis.minSampleSze is 400: is not a field of a policy; here one may write interval, minSampleSize, maxDuration, alpha, onInconclusive, agreement, onNoData, metrics",
                 "eu-west.yaml:13: spec.analysis.alpha.rollback is 1: must be from 0.000000000001 to 0.5",
                 "eu-west.yaml:14: spec.analysis.metrics[0].name is 7d_return: must be a lower-case letter, then up to 63 lower-case letters, digits or _: error_rate, accuracy, latency… or the name of a business metric");
     }

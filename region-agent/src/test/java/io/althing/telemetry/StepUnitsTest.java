@@ -75,7 +75,7 @@ class StepUnitsTest {
     void after_a_restart_before_a_steps_first_check_users_of_the_step_before_are_no_more_evidence_than_without() {
         step(units, 2_500);
         evidence(2_500);
-        byte[] kept = units.snapshot(List.of()).bytes();
+        byte[] kept = units.snapshot(AwaitedRequests.NONE).bytes();
         step(units, 5_000);
         var again = new StepUnits();
         again.split(share(5_000));
@@ -91,7 +91,7 @@ class StepUnitsTest {
         step(units, 5_000);
         units.split(share(8_000));
         evidence(8_000);
-        byte[] kept = units.snapshot(List.of()).bytes();
+        byte[] kept = units.snapshot(AwaitedRequests.NONE).bytes();
         units.split(share(5_000));
         step(units, 9_000);
         var again = new StepUnits();
@@ -107,7 +107,7 @@ class StepUnitsTest {
     void users_who_come_while_a_snapshot_waits_to_be_packed_are_not_in_it() {
         step(units, 500);
         units.meet("before");
-        Snapshot taken = units.snapshot(List.of());
+        Snapshot taken = units.snapshot(AwaitedRequests.NONE);
         units.meet("after");
         step(units, 2_500);
 
@@ -129,21 +129,18 @@ class StepUnitsTest {
     }
 
     @Test
-    void after_a_restart_nobody_counts_again_but_labels_that_were_awaited_may_come_of_another_request() {
+    void after_a_restart_nobody_counts_again() {
         step(units, 500);
         evidence(500);
         step(units, 2_500);
         units.meet("user-1");
-        boolean proves = units.meet("user-2") == Meeting.NEW;
-        byte[] kept = units.snapshot(List.of("user-2")).bytes();
+        byte[] kept = units.snapshot(AwaitedRequests.NONE).bytes();
 
         var again = new StepUnits();
         again.split(share(2_500));
         again.resume(kept);
 
         assertThat(again.meet("user-1")).isEqualTo(Meeting.FURTHER);
-        assertThat(again.meet("user-2")).isEqualTo(proves ? Meeting.LABEL_LOST : Meeting.RETURN_LOST);
-        assertThat(again.meet("user-2")).isEqualTo(Meeting.FURTHER);
         for (int u = 3; u < 500; u++) {
             assertThat(again.meet("user-" + u)).isEqualTo(units.meet("user-" + u));
         }
@@ -166,6 +163,6 @@ class StepUnitsTest {
         }
         assertThat(units.share()).isEqualTo(0.25);
         assertThat(lastMillion).isBetween(240_000L, 500_000L);
-        assertThat(units.snapshot(List.of()).bytes().length).isLessThan(4 << 20);
+        assertThat(units.snapshot(AwaitedRequests.NONE).bytes().length).isLessThan(4 << 20);
     }
 }

@@ -87,9 +87,9 @@ final class Findings {
                 case ROLLBACK -> leaves(context, place, command, what);
             };
             case SETBACK -> setback(context, place, command, what);
-            case DRIFT, ANOMALY, EARLY_WARNING, RISK -> place.policy().signals().stream()
-                    .filter(rule -> rule.signal() == command.finding()).findFirst()
-                    .map(rule -> reaction(context, place, command, rule.reaction(), what))
+            case DRIFT, ANOMALY, EARLY_WARNING, RISK -> place.policy().reaction(command.finding())
+                    .filter(_ -> place.policy().names(command.finding()) || context.follows(FeatureLevel.SAFE_DEFAULTS))
+                    .map(reaction -> reaction(context, place, command, reaction, what))
                     .orElseGet(() -> DecisionContext.notNow("no-reaction", command.region()
                             + "'s policy has no reaction to " + command.finding()));
         };

@@ -44,12 +44,17 @@ public final class Feed {
         };
     }
 
-    /** Users of a mirrored step prove nothing about business metrics, and count for the size of the step all the same. */
+    /** Users of a mirrored step prove nothing about business metrics, and count for the size of the step all the same. The canary's
+     * {@code agreement} is compared with a stable version that always agrees with itself. */
     public static void mirrored(CanaryAnalysis analysis, RegionPolicy policy, ArmWindows windows) {
         for (MetricRule rule : policy.analysis().metrics()) {
             if (MetricNames.source(rule) == MetricNames.Source.BUSINESS) {
-                analysis.returned(Arm.CANARY, rule.name(), windows.canary().requests());
-                analysis.returned(Arm.STABLE, rule.name(), windows.stable().requests());
+                long compared = MetricNames.isAgreement(rule) ? trials(rule, windows.canary()) : 0;
+                if (compared > 0) {
+                    analysis.record(Arm.STABLE, rule.name(), 0L, compared);
+                }
+                analysis.returned(Arm.CANARY, rule.name(), Math.max(0, windows.canary().requests() - compared));
+                analysis.returned(Arm.STABLE, rule.name(), Math.max(0, windows.stable().requests() - compared));
             }
         }
     }

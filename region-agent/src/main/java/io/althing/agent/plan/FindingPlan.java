@@ -34,7 +34,7 @@ final class FindingPlan {
 
     private static Stream<Map.Entry<Finding, String>> signals(RegionView.Part part, AnalysisState state) {
         return state.signals().entrySet().stream()
-                .filter(signal -> part.policy().signals().stream().anyMatch(rule -> rule.signal() == signal.getKey()));
+                .filter(signal -> part.policy().reaction(signal.getKey()).isPresent());
     }
 
     /** Whether the registry may have yet to hear of a signal. It hears none once the region has promoted. */
@@ -75,14 +75,14 @@ final class FindingPlan {
             case NO_DATA -> policy.analysis().onNoData() == RegionPolicy.OnNoData.INCONCLUSIVE
                     && asksPerson(policy, Finding.INCONCLUSIVE);
             case DRIFT, ANOMALY, EARLY_WARNING, RISK ->
-                policy.signals().contains(new RegionPolicy.SignalRule(finding, RegionPolicy.Reaction.PAUSE));
+                policy.reaction(finding).equals(Optional.of(RegionPolicy.Reaction.PAUSE));
         };
     }
 
     /** A paused rollout refuses a question to a person, and each refusal is an audit entry. It does take a signal against a step that has passed,
      * or that a waiver would pass. An analysis that a person has extended asks nobody meanwhile. */
     private static boolean refused(RegionView.Part part, Finding finding) {
-        boolean signal = part.policy().signals().stream().anyMatch(rule -> rule.signal() == finding);
+        boolean signal = part.policy().reaction(finding).isPresent();
         boolean answered = part.extendedUntil().isPresent() && !finding.signal();
         return (answered || part.rollout().state() == Rollout.State.PAUSED) && asksPerson(part.policy(), finding)
                 && !(signal && (part.part().stepPassed()

@@ -23,12 +23,13 @@ public final class Gating {
                 && Policies.nextWeightStep(policy, step).stream()
                         .allMatch(next -> Policies.weightAt(policy, next) == StepStart.FULL);
         return metrics(policy).stream()
-                .filter(rule -> shadow && MetricNames.source(rule) == MetricNames.Source.BUSINESS).map(MetricRule::name)
+                .filter(rule -> shadow && MetricNames.ofUsersActions(rule)).map(MetricRule::name)
                 .toList();
     }
 
-    /** Whether one of them is made from this source. */
+    /** Whether one of them is made from this source. The gateway's own {@code agreement} needs none. */
     public static boolean needs(RegionPolicy policy, MetricNames.Source source) {
-        return metrics(policy).stream().anyMatch(rule -> MetricNames.source(rule) == source);
+        return metrics(policy).stream()
+                .anyMatch(rule -> MetricNames.source(rule) == source && !MetricNames.isAgreement(rule));
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.serving.gateway;
 
+import io.althing.registry.Agreement;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
@@ -70,6 +71,11 @@ final class GuardedObserver implements TrafficObserver {
     @Override
     public void routed(ActualWeights actual) {
         tell(observer::routed, actual);
+    }
+
+    @Override
+    public Optional<Agreement> agreement(ModelName model) {
+        return observer.agreement(model);
     }
 
     @Override

@@ -25,6 +25,7 @@ import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
@@ -79,10 +80,21 @@ public final class HostedVersion {
 
     /** What became of a request. */
     public sealed interface Outcome {
-        /** An answer, the prediction in it if there is one, and what the model was shown. */
-        record Answer(OipMessage message, Optional<String> prediction, Optional<RequestMetrics.Sight> sight)
-                implements
-                    Outcome {}
+        /** An answer, the prediction in it if there is one, and what else the request says. */
+        record Answer(OipMessage message, Optional<String> prediction, RequestMetrics metrics) implements Outcome {
+            Answer(OipMessage message, Optional<String> prediction, Optional<RequestMetrics.Sight> sight) {
+                this(message, prediction, new RequestMetrics(Map.of(), sight));
+            }
+
+            private Answer crowded() {
+                return new Answer(message, prediction, new RequestMetrics(metrics.values(), sight(), true));
+            }
+
+            /** What the model was shown. */
+            public Optional<RequestMetrics.Sight> sight() {
+                return metrics.sight();
+            }
+        }
 
         /** The body is not an inference request. */
         record Malformed(String message) implements Outcome {}
@@ -114,6 +126,8 @@ public final class HostedVersion {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CountDownLatch freed = new CountDownLatch(1);
     private final Runs runs;
+    /** Present if another server runs the model, and nobody has said how many requests it works on. */
+    private final Optional<ServerGate> gate;
     private volatile RequestFit fit;
 
     /** What is asked, for whom, and the room that its answer takes. */
@@ -144,6 +158,9 @@ public final class HostedVersion {
         this.runs = new Runs(most);
         this.threads = chance.workers().of(model + "-" + version, most, limits.queuePerVersion());
         this.nanoClock = chance.nanoClock();
+        this.gate = loaded instanceof UpstreamRelay && most == GatewaySettings.Limits.AT_AN_UPSTREAM
+                ? Optional.of(new ServerGate(most, nanoClock))
+                : Optional.empty();
         this.room = room;
     }
 
@@ -266,6 +283,24 @@ public final class HostedVersion {
     }
 
     private void answer(OipMessage message, long asked, Duration patience, Caller caller) {
+        if (gate.isEmpty()) {
+            answer(message, asked, patience, caller, false);
+            return;
+        }
+        ServerQueue.Visit visit = gate.get().enter(asked, patience);
+        boolean answered = false;
+        try {
+            answered = answer(message, asked, patience, caller, visit.crowded());
+        } finally {
+            gate.get().leave(visit, answered, inFlight.get());
+        }
+    }
+
+    /**
+     * @param crowded whether the request may wait inside the server
+     * @return whether there was an answer
+     */
+    private boolean answer(OipMessage message, long asked, Duration patience, Caller caller, boolean crowded) {
         long now = nanoClock.getAsLong();
         long end = asked + patience.toNanos();
         caller.waited(now - asked);
@@ -282,13 +317,15 @@ public final class HostedVersion {
                     runs.hung(whole && outcome instanceof Outcome.Failed failed && failed.status() == LATE);
                 }
                 if (nanoClock.getAsLong() - end < 0) {
-                    caller.outcome(outcome);
+                    caller.outcome(crowded && outcome instanceof Outcome.Answer answer ? answer.crowded() : outcome);
                 }
+                return outcome instanceof Outcome.Answer;
             } finally {
                 runs.end();
                 release(own, caller);
             }
         }
+        return false;
     }
 
     private Outcome answer(Question asked) {

@@ -1,10 +1,13 @@
 package io.althing.serving.gateway;
 
 import io.althing.canary.Arm;
+import io.althing.registry.Agreement;
+import io.althing.registry.MetricNames;
+import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.gateway.HostedVersion.Outcome;
+import io.althing.serving.oip.AnswerSample;
 import io.althing.serving.oip.OipMessage;
-import io.althing.serving.oip.Prediction;
 import io.althing.serving.oip.RequestMetrics;
 import io.althing.serving.route.TrafficSplit;
 import io.vertx.core.internal.ContextInternal;
@@ -28,7 +31,7 @@ final class MirroredRequest {
     private final Turn turn;
     private @Nullable RequestOutcome copy;
     @SuppressWarnings("NullableOptional") // null until the stable version has answered
-    private @Nullable Optional<String> stable;
+    private @Nullable Optional<AnswerSample> stable;
     private Optional<VersionId> servedBy = Optional.empty();
     private long allowed;
     /** The canary's usual time is over, and stable has not answered either. */
@@ -117,7 +120,7 @@ final class MirroredRequest {
     private void outcome(Outcome outcome) {
         switch (outcome) {
             case Outcome.Answer answer ->
-                done(false, answer.prediction(), new RequestMetrics(Map.of(), answer.sight()), true);
+                done(false, answer.prediction(), answer.metrics(), true);
             case Outcome.Away away -> arrived();
             case Outcome.Busy busy -> arrived();
             case Outcome.Malformed malformed -> failed();
@@ -146,17 +149,17 @@ final class MirroredRequest {
     }
 
     /**
-     * The caller made no mistake, and got this prediction, if any.
+     * The caller made no mistake, and got this answer, if any.
      *
      * @param version whose answer the caller got, if any
      * @param queued whether the original waited for others for most of its time
      */
-    void answered(Optional<VersionId> version, Optional<String> prediction, boolean queued) {
+    void answered(Optional<VersionId> version, Optional<AnswerSample> answer, boolean queued) {
         if (stable == null) {
             servedBy = version;
             version.ifPresent(given -> turn.replaced());
             stableQueued = queued;
-            stable = prediction;
+            stable = answer;
             allowed = allowed(shared.settings.patience(), elapsed());
             if (copy == null) {
                 observer.expected(new TrafficObserver.Expected(facts.key(), facts.unit(), facts.name(), true));
@@ -195,15 +198,18 @@ final class MirroredRequest {
     private void compare() {
         if (copy != null && stable != null) {
             boolean counts = copy.counts() && !(copy.failed() && waitedOutAnOutage());
+            ModelName model = route.actual().model();
+            Optional<AnswerSample> copied = copy.metrics().answer();
+            Optional<Boolean> alike = stable.flatMap(original -> copied.map(other -> original.agrees(other,
+                    shared.parts.observer().agreement(model).orElse(Agreement.USUAL))));
+            Map<String, Double> values = alike.map(same -> Map.of(MetricNames.AGREEMENT, same ? 1.0 : 0.0))
+                    .orElse(Map.of());
             observer.answered(
                     new RequestOutcome(copy.requestId(), copy.unit(), copy.cause(), copy.failed(), copy.nanos(),
-                            servedBy, copy.prediction(), copy.name(), copy.metrics(),
+                            servedBy, copy.prediction(), copy.name(), copy.metrics().with(values),
                             new RequestOutcome.Part(counts, copy.part().waited(), copy.part().share(), refused, left)));
-            if (stable.isPresent() && copy.prediction().isPresent()) {
-                shared.parts.observer().mirrored(route.actual().model(),
-                        route.split().canary().orElseThrow().rollout(),
-                        Prediction.alike(stable.get(), copy.prediction().get()));
-            }
+            alike.ifPresent(same -> shared.parts.observer().mirrored(model,
+                    route.split().canary().orElseThrow().rollout(), same));
         }
     }
 }

@@ -8,7 +8,7 @@ import io.althing.serving.gateway.HostedVersion.Outcome;
 import io.althing.serving.oip.RequestMetrics;
 import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.TrafficSplit;
-import java.util.Map;
+
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -102,8 +102,8 @@ final class RequestReport {
     void answered(boolean candidate, VersionId version, Outcome.Answer answer) {
         placement.breaker().ifPresent(candidate && !stableOnProbation ? Breaker::succeeded : own -> own.stable(false));
         noteCaller();
-        mirrored.ifPresent(copy -> copy.answered(Optional.of(version), answer.prediction(), queued()));
-        tell(false, Optional.of(version), answer.prediction(), new RequestMetrics(Map.of(), answer.sight()),
+        mirrored.ifPresent(copy -> copy.answered(Optional.of(version), answer.metrics().answer(), queued()));
+        tell(false, Optional.of(version), answer.prediction(), answer.metrics(),
                 candidate || !couldNotHaveHung());
     }
 

@@ -1,5 +1,6 @@
 package io.althing.serving.gateway;
 
+import io.althing.registry.Agreement;
 import io.althing.registry.ModelName;
 import io.althing.registry.RolloutId;
 import io.althing.registry.VersionId;
@@ -32,6 +33,11 @@ public interface TrafficObserver {
 
     /** Both versions answered the same request; whether alike. */
     default void mirrored(ModelName model, RolloutId rollout, boolean alike) {}
+
+    /** When the answers to the model's mirrored requests are alike; empty if this observer does not know. */
+    default Optional<Agreement> agreement(ModelName model) {
+        return Optional.empty();
+    }
 
     /** How the model's traffic is divided, whoever divides it; empty if this observer does not know. */
     default Optional<ActualWeights> served(ModelName model) {
@@ -140,6 +146,11 @@ public interface TrafficObserver {
             public void mirrored(ModelName model, RolloutId rollout, boolean alike) {
                 first.mirrored(model, rollout, alike);
                 other.mirrored(model, rollout, alike);
+            }
+
+            @Override
+            public Optional<Agreement> agreement(ModelName model) {
+                return first.agreement(model).or(() -> other.agreement(model));
             }
 
             @Override

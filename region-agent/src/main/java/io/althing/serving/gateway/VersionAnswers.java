@@ -37,7 +37,7 @@ record VersionAnswers(ModelName model, VersionId version, ModelSchema schema, Ou
         try {
             return new Outcome.Answer(OipWriter.response(model, version, request, outputs, own),
                     Prediction.of(question.inputs(), outputs, schema),
-                    RequestMetrics.sight(question.inputs(), outputs, schema));
+                    sight(question, outputs));
         } catch (IOException e) {
             throw new InferenceException(e instanceof AnswerRoom.Full ? Fault.BUSY : Fault.MODEL,
                     String.valueOf(e.getMessage()), e);
@@ -47,14 +47,20 @@ record VersionAnswers(ModelName model, VersionId version, ModelSchema schema, Ou
     Outcome relayed(UpstreamRelay.Answer answer, InferRequest question) throws InferenceException {
         check.require(question, answer.outputs());
         return new Outcome.Answer(answer.message(), Prediction.of(question.inputs(), answer.outputs(), schema),
-                RequestMetrics.sight(question.inputs(), answer.outputs(), schema));
+                sight(question, answer.outputs()));
+    }
+
+    private Optional<RequestMetrics.Sight> sight(InferRequest question, List<Tensor> outputs) {
+        return RequestMetrics.Sight.of(RequestMetrics.sight(question.inputs(), outputs, schema),
+                Prediction.sample(question.inputs().stream().map(Tensor::shape).toList(), outputs, schema));
     }
 
     /** For a request of which this gateway understands the outline only. */
     Outcome relayed(UpstreamRelay.Answer answer, OipSketch question) throws InferenceException {
         question.require(check, answer.outputs());
         return new Outcome.Answer(answer.message(), question.prediction(answer.outputs(), schema),
-                Optional.empty());
+                RequestMetrics.Sight.of(Optional.empty(),
+                        Prediction.sample(question.shapes(), answer.outputs(), schema)));
     }
 
     /** Tells the caller what the version has ignored. */

@@ -26,6 +26,17 @@ public final class Prediction {
 
     /** The prediction where only the shapes of the inputs are known. */
     static Optional<String> ofShapes(List<long[]> inputs, List<Tensor> outputs, ModelSchema schema) {
+        return decisive(outputs, schema).filter(tensor -> oneRow(tensor, inputs))
+                .flatMap(tensor -> read(tensor, tensor.size()));
+    }
+
+    /** The first row of the output that holds the prediction, however many rows were asked about. */
+    public static Optional<AnswerSample> sample(List<long[]> inputs, List<Tensor> outputs, ModelSchema schema) {
+        return decisive(outputs, schema).map(tensor -> AnswerSample.of(tensor,
+                oneRow(tensor, inputs) ? tensor.size() : (int) (tensor.size() / tensor.shape()[0])));
+    }
+
+    private static Optional<Tensor> decisive(List<Tensor> outputs, ModelSchema schema) {
         List<TensorSpec> known = schema.outputs().isEmpty()
                 ? outputs.stream()
                         .map(t -> new TensorSpec(t.name(), t.datatype(), Arrays.stream(t.shape()).boxed().toList()))
@@ -34,7 +45,7 @@ public final class Prediction {
         String name = known.isEmpty() ? null : decisive(known).name();
         for (Tensor tensor : outputs) {
             if (tensor.name().equals(name)) {
-                return tensor.size() > 0 && oneRow(tensor, inputs) ? read(tensor) : Optional.empty();
+                return tensor.size() > 0 ? Optional.of(tensor) : Optional.empty();
             }
         }
         return Optional.empty();
@@ -72,17 +83,18 @@ public final class Prediction {
         return inputs.stream().noneMatch(in -> in.length > 0 && in[0] == tensor.size());
     }
 
-    private static Optional<String> read(Tensor tensor) {
+    /** Of the row that the first so many values are. */
+    static Optional<String> read(Tensor tensor, int length) {
         return switch (tensor) {
-            case Tensor.Floats floats when floats.size() == 1 -> finite(floats.values()[0], "" + floats.values()[0]);
-            case Tensor.Doubles doubles when doubles.size() == 1 ->
+            case Tensor.Floats floats when length == 1 -> finite(floats.values()[0], "" + floats.values()[0]);
+            case Tensor.Doubles doubles when length == 1 ->
                 finite(doubles.values()[0], "" + doubles.values()[0]);
-            case Tensor.Floats floats -> largest(floats.size(), i -> floats.values()[i]);
-            case Tensor.Doubles doubles -> largest(doubles.size(), i -> doubles.values()[i]);
-            case Tensor.Longs longs when longs.size() == 1 -> Optional.of("" + longs.at(0));
+            case Tensor.Floats floats -> largest(length, i -> floats.values()[i]);
+            case Tensor.Doubles doubles -> largest(length, i -> doubles.values()[i]);
+            case Tensor.Longs longs when length == 1 -> Optional.of("" + longs.at(0));
             case Tensor.Longs longs ->
-                IoSchema.quantized(longs.datatype()) ? largest(longs.size(), longs::at) : Optional.empty();
-            case Tensor.Texts texts -> texts.size() == 1 && !texts.values()[0].equals(BinaryTensors.NO_TEXT)
+                IoSchema.quantized(longs.datatype()) ? largest(length, longs::at) : Optional.empty();
+            case Tensor.Texts texts -> length == 1 && !texts.values()[0].equals(BinaryTensors.NO_TEXT)
                     ? Optional.of(LabelMatch.brief(texts.values()[0]))
                     : Optional.empty();
         };

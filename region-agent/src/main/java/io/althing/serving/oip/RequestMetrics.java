@@ -9,15 +9,31 @@ import java.util.OptionalDouble;
  * What a request says beyond how it went.
  *
  * @param values business metrics known at once, by name
- * @param sight what the model was shown and how it scored it, where one row of numbers was asked about or an observation has a prediction
+ * @param sight what the model was shown and what it answered, as far as that is known
+ * @param crowded whether it may have waited inside the model's server, so that its time says nothing of the version
  */
-public record RequestMetrics(Map<String, Double> values, Optional<Sight> sight) {
+public record RequestMetrics(Map<String, Double> values, Optional<Sight> sight, boolean crowded) {
     public static final RequestMetrics NONE = new RequestMetrics(Map.of(), Optional.empty());
     /** Longer rows are not looked at. */
     public static final int MOST_FEATURES = 256;
 
     public RequestMetrics {
         values = Map.copyOf(values);
+    }
+
+    /** Of a request whose time is its version's. */
+    public RequestMetrics(Map<String, Double> values, Optional<Sight> sight) {
+        this(values, sight, false);
+    }
+
+    /** A copy with these business metrics. */
+    public RequestMetrics with(Map<String, Double> others) {
+        return new RequestMetrics(others, sight, crowded);
+    }
+
+    /** What was answered, if that was seen. */
+    public Optional<AnswerSample> answer() {
+        return sight.flatMap(Sight::answer);
     }
 
     /**
@@ -27,14 +43,27 @@ public record RequestMetrics(Map<String, Double> values, Optional<Sight> sight) 
      * @param sentAs its name in the request
      * @param features its numbers, not to be changed
      * @param score the largest number of the first output, if that holds fractions
+     * @param answer also of a request whose input is not looked at
      */
-    public record Sight(String input, String sentAs, double[] features, OptionalDouble score) {
+    public record Sight(String input, String sentAs, double[] features, OptionalDouble score,
+            Optional<AnswerSample> answer) {
         /** Of a request of which only the prediction is known. */
         public static final Sight UNSEEN = new Sight("", new double[0], OptionalDouble.empty());
 
         /** Of an input that has one name. */
         public Sight(String input, double[] features, OptionalDouble score) {
             this(input, input, features, score);
+        }
+
+        /** Without its answer. */
+        public Sight(String input, String sentAs, double[] features, OptionalDouble score) {
+            this(input, sentAs, features, score, Optional.empty());
+        }
+
+        /** What is known of a request whose input may have been seen, and its answer. */
+        public static Optional<Sight> of(Optional<Sight> asked, Optional<AnswerSample> answer) {
+            return asked.or(() -> answer.map(_ -> UNSEEN))
+                    .map(seen -> new Sight(seen.input, seen.sentAs, seen.features, seen.score, answer));
         }
     }
 
