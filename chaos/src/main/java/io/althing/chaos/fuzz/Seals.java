@@ -2,6 +2,7 @@ package io.althing.chaos.fuzz;
 
 import io.althing.registry.Command;
 import io.althing.registry.Region;
+import io.althing.registry.ReportAlarm;
 import io.althing.registry.Sha256;
 import io.althing.registry.Signature;
 import io.althing.registry.SignatureCheck;
@@ -62,6 +63,7 @@ final class Seals implements SignatureCheck {
             case Command.ReportActual c -> Optional.of(c.region());
             case Command.ReportRecovery c -> Optional.of(c.region());
             case Command.ReportFinding c -> Optional.of(c.region());
+            case ReportAlarm c -> Optional.of(c.region());
             case Command.ReportUnservable c -> Optional.of(c.region());
             case Command.ConfirmArtifacts c -> Optional.of(c.region());
             default -> Optional.empty();

@@ -36,6 +36,7 @@ record Hunt(Mutant mutant, double seconds, long lives, Optional<Catch> caught) {
             case Where.Probation _ -> simulated("probation", mutant, planted, seed, millis);
             case Where.Commands commands -> simulated("commands", mutant, planted, seed, millis);
             case Where.Regions regions -> simulated("regions", mutant, planted, seed, millis);
+            case Where.AfterRollouts _ -> simulated("afterRollouts", mutant, planted, seed, millis);
             case Where.Orders orders -> simulated("orders", mutant, planted, seed, millis);
             case Where.Stores stores -> inAProcess(mutant, planted,
                     (directory, flags) -> stores.drill().run(directory, flags).map(b -> Catch.of(seed, b)));

@@ -37,7 +37,7 @@ final class Mutants {
 
     static List<Mutant> all() {
         return Stream.of(simulated(), Holes.all(), lived(), FirstRules.all(), RegionBugs.all(), EmergencyBugs.all(),
-                ProbationBugs.all())
+                ProbationBugs.all(), WatchBugs.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -79,6 +79,7 @@ public final class MutantsCommand implements Callable<Integer> {
             case Where.Probation _ -> Optional.empty();
             case Where.Commands commands -> Optional.empty();
             case Where.Regions regions -> Optional.empty();
+            case Where.AfterRollouts _ -> Optional.empty();
             case Where.Orders orders -> Optional.empty();
             case Where.Stores stores -> stores.drill().missing();
             case Where.Power power -> PowerDrill.possible()

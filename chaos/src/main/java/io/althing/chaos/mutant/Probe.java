@@ -5,6 +5,7 @@ import io.althing.chaos.sim.Library;
 import io.althing.chaos.sim.Simulator;
 import io.althing.chaos.sim.promise.Breach;
 import io.althing.chaos.users.ProbationLife;
+import io.althing.chaos.users.Afterlives;
 import io.althing.chaos.users.UserLives;
 import io.althing.chaos.single.OrdersDrill;
 import java.lang.management.ManagementFactory;
@@ -43,6 +44,11 @@ public final class Probe {
     public static String[] probation(long seed, long lives, long millis) {
         var library = new Library();
         return check(one -> ProbationLife.broken(one, library), seed, lives, millis);
+    }
+
+    /** The same, with what follows rollouts. */
+    public static String[] afterRollouts(long seed, long lives, long millis) {
+        return check(new Afterlives(Afterlives.USUAL_REQUESTS)::live, seed, lives, millis);
     }
 
     /** The same, with late orders to a fence in place of lives. */

@@ -19,6 +19,9 @@ sealed interface Where {
     /** Weeks in which regions come and go. */
     record Regions() implements Where {}
 
+    /** Days of stable versions under the lasting watch. */
+    record AfterRollouts() implements Where {}
+
     /** Late orders to the fence before a router. */
     record Orders() implements Where {}
 
