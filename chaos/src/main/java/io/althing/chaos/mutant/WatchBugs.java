@@ -14,7 +14,8 @@ final class WatchBugs {
 
     static List<Mutant> all() {
         return List.of(
-                bug("counts-every-label-of-a-user", "a user who returns is taken for many", WATCH + "RecentUsers", "add",
+                bug("counts-every-label-of-a-user", "a user who returns is taken for many", WATCH + "RecentUsers",
+                        "add",
                         Nobody.class),
                 bug("judges-labels-as-they-come", "labels do not wait for the others of their moment",
                         WATCH + "LabelOrder", "usualAge", AtOnce.class),

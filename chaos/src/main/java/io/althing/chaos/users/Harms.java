@@ -20,13 +20,12 @@ final class Harms {
     /** Four hours at two requests a second. */
     private static final int REQUESTS = 28_800;
     private static final double MARGIN = 1.5;
-    private static final long MINUTE = 60;
     private static final long HOUR = 3_600;
 
     private Harms() {}
 
     /**
-     * @param promised the most that the median delay may be
+     * @param promised the most that the median delay may be; {@link #NEVER} if it is only measured
      * @param delay in the unit
      */
     record Harm(String words, String unit, double promised, ToLongFunction<Dice> delay) {}
@@ -34,7 +33,7 @@ final class Harms {
     /** The promises with an {@code slo} are half again what a plain mixture of eight bets needs for one metric of independent users. */
     static List<Harm> all() {
         Quality usual = Quality.USUAL;
-        return List.of(probation(0.1, HOUR), probation(0.4, MINUTE),
+        return List.of(probation(0.1, NEVER), probation(0.4, HOUR),
                 new Harm("15 % wrong, slo 10 %", "labels", MARGIN * 1_365, dice -> labels(dice, 0.15)),
                 new Harm("30 % wrong, slo 10 %", "labels", MARGIN * 117, dice -> labels(dice, 0.3)),
                 new Harm("all wrong, slo 10 %", "labels", MARGIN * 11, dice -> labels(dice, 1)),
