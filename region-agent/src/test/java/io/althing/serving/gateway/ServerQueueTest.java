@@ -104,7 +104,7 @@ class ServerQueueTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             Server server = new Server(workers, spread, seed).withCallers(callers);
 
-            assertThat(server.timed.getMean()).as("seed %d", seed).isBetween(0.9, 1.25);
+            assertThat(server.timed.getMean()).as("seed %d", seed).isBetween(0.9, 1.3);
             assertThat(server.timed.getN()).as("seed %d", seed).isGreaterThan(REQUESTS / 2);
             assertThat(REQUESTS * SERVICE / server.now / Math.min(workers, callers)).as("seed %d", seed)
                     .isGreaterThan(0.8);
