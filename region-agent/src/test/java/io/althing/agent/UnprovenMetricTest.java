@@ -29,7 +29,7 @@ class UnprovenMetricTest extends UsersStory {
     }
 
     @ParameterizedTest
-    @CsvSource({"10m, ABSTAIN, bought has no value of the canary yet", "1s, KEEP, 'does not ask for that: bought'"})
+    @CsvSource({"10m, ABSTAIN, neither harm nor safety is shown yet", "1s, KEEP, 'does not ask for that: bought'"})
     void a_proof_of_one_metric_is_no_all_clear_for_another(String window, Vote.Choice choice, String basis) {
         policy(steps(WAITS), ANALYSIS,
                 ERRORS + ", {name: bought, kind: rate, bad: decrease, labelWindow: " + window + "}");
