@@ -135,8 +135,8 @@ final class Probations {
         return new RegionEvidence(check, wealth.mixture(), LogWealth.ONE,
                 List.of(new RegionEvidence.Metric(Probation.METRIC, MetricRule.Kind.RATE,
                         "increase beyond " + margin.ratio() + " times and " + margin.shift(), BigDecimal.ONE,
-                        wealth.components(), new RegionEvidence.ArmCounts(all, pairs.against()),
-                        new RegionEvidence.ArmCounts(all, pairs.inFavour()))));
+                        wealth.components(), new RegionEvidence.ArmCounts(all, pairs.failures()),
+                        new RegionEvidence.ArmCounts(all, pairs.previousFailures()))));
     }
 
     List<AgentStatus.Probationer> shown() {

@@ -13,26 +13,32 @@ import java.util.Set;
 /**
  * Evidence that a version with all users fails more often than the previous one and a margin: an e-process, valid at any time. Pure; not thread-safe.
  *
- * <p>The previous version sees only the requests that the new one fails. Each is paired with the next request of another user: the previous version's
- * result on the first stands against the new version's on the second. Trouble of both versions makes as many pairs for the new one as against it.
- * The bets begin anew at every pair with a share of the stake, so that a long good time hides no later harm.
+ * <p>After the previous version has answered a request that the new one failed, one request each of the next other users is drawn and asked of both. As in
+ * McNemar's test, the two results of a request are a pair, so trouble of both versions makes as many pairs for the new one as against it. The bets begin anew
+ * at every pair with a share of the stake, so that a long good time hides no later harm.
  *
- * <p>The users of a pair against the version count no more, so a few who return often decide nothing.
+ * <p>The user of a pair against the version counts no more, so a few who return often decide nothing.
  */
 public final class ProbationEvidence {
     /** After a pair against the version, so that one moment's trouble is one pair. */
     public static final Duration REST = Duration.ofSeconds(1);
+    /** So many users are drawn after a failure. */
+    public static final int DRAWS = 30;
     /** In the order of {@link ComponentWealth#WEIGHTS}. */
     private static final double[] BETS = {0.99, 0.95, 0.9, 0.8, 0.6, 0.3, 0.1};
     private static final double MOST_WEALTH = 1e15;
     private static final int MOST_KEPT = 8_192;
     private static final char AGAINST = '+';
     private static final char FOR = '-';
-    private static final char TIE = '0';
+    private static final char NEITHER = '0';
+    private static final char BOTH = '=';
 
     /** What became of a request to the version on probation. */
     public enum Result {
+        /** It answered. If the request was drawn, so did the previous version. */
         ANSWERED,
+        /** It answered a drawn request that the previous version failed. */
+        ANSWERED_ALONE,
         /** It failed, and the previous version answered. */
         RESCUED,
         /** Both failed. */
@@ -45,35 +51,34 @@ public final class ProbationEvidence {
      * The latest pairs, from which anybody can compute the evidence under another margin.
      *
      * @param earlier how many came before them
-     * @param pairs {@code +} against the version, {@code -} for it, {@code 0} for neither
+     * @param pairs who failed each: {@code +} only the version, {@code -} only the previous one, {@code =} both, {@code 0} neither
      */
     public record Pairs(long earlier, String pairs) {
         public static final Pairs NONE = new Pairs(0, "");
 
         /** @throws IllegalArgumentException if these are no pairs */
         public Pairs {
-            if (earlier < 0 || !pairs.matches("[-+0]*+")) {
-                throw new IllegalArgumentException("pairs are written as +, - and 0, and counted from 0");
+            if (earlier < 0 || !pairs.matches("[-+=0]*+")) {
+                throw new IllegalArgumentException("pairs are written as +, -, = and 0, and counted from 0");
             }
         }
 
-        public long against() {
-            return pairs.chars().filter(pair -> pair == AGAINST).count();
+        public long failures() {
+            return pairs.chars().filter(pair -> pair == AGAINST || pair == BOTH).count();
         }
 
-        public long inFavour() {
-            return pairs.chars().filter(pair -> pair == FOR).count();
+        public long previousFailures() {
+            return pairs.chars().filter(pair -> pair == FOR || pair == BOTH).count();
         }
     }
-
-    private record Failure(long user, Result result) {}
 
     private final Margin margin;
     private final double[] wealth = new double[BETS.length];
     private final StringBuilder pairs = new StringBuilder();
     private final Set<Long> spent = new HashSet<>();
+    /** The user of the latest failure, and those drawn since. */
+    private final Set<Long> round = new HashSet<>();
     private long earlier;
-    private Optional<Failure> unpaired = Optional.empty();
     private Optional<Long> restsSince = Optional.empty();
     private boolean drawn;
 
@@ -90,20 +95,20 @@ public final class ProbationEvidence {
         before.pairs().chars().forEach(pair -> bet((char) pair));
     }
 
-    /** Whether a failure waits for its pair. Until then {@link #begins} draws nobody, and an answer changes nothing. */
+    /** Whether {@link #begins} may draw somebody now. */
     public boolean draws() {
-        return unpaired.isPresent() && !drawn;
+        return !drawn && !round.isEmpty() && round.size() <= DRAWS;
     }
 
     /**
      * A request comes. It is drawn before its result is known, since failures may be quicker than answers.
      *
      * @param nanos monotonic time
-     * @return whether it is drawn for a pair; then {@link #ends} must follow
+     * @return whether both versions are to be asked; then {@link #ends} must follow
      */
     public boolean begins(long user, long nanos) {
-        if (!draws() || spent.contains(user) || unpaired.orElseThrow().user() == user
-                || restsSince.filter(since -> nanos - since < REST.toNanos()).isPresent()) {
+        if (!draws() || spent.contains(user)
+                || restsSince.filter(since -> nanos - since < REST.toNanos()).isPresent() || !round.add(user)) {
             return false;
         }
         drawn = true;
@@ -112,37 +117,38 @@ public final class ProbationEvidence {
 
     /** @param wasDrawn what {@link #begins} said of the request */
     public void ends(long user, boolean wasDrawn, Result result, long nanos) {
-        Optional<Failure> failure = Optional.of(new Failure(user, result))
-                .filter(_ -> result == Result.RESCUED || result == Result.LOST);
+        if (result == Result.RESCUED && !spent.contains(user)) {
+            round.clear();
+            round.add(user);
+        }
         if (wasDrawn) {
             drawn = false;
-            if (result != Result.NONE) {
-                pair(unpaired.orElseThrow(), user, result, nanos);
-                unpaired = failure;
+            switch (result) {
+                case ANSWERED -> bet(NEITHER);
+                case ANSWERED_ALONE -> bet(FOR);
+                case RESCUED -> against(user, nanos);
+                case LOST -> bet(BOTH);
+                case NONE -> {
+                }
             }
-        } else if (unpaired.isEmpty() && !spent.contains(user)) {
-            unpaired = failure;
         }
     }
 
-    private void pair(Failure first, long user, Result second, long nanos) {
-        if (first.result() == Result.RESCUED && second == Result.RESCUED) {
-            if (spent.size() >= MOST_KEPT) {
-                spent.clear();
-            }
-            spent.addAll(List.of(first.user(), user));
-            restsSince = Optional.of(nanos);
-            bet(AGAINST);
-        } else {
-            bet(first.result() == Result.LOST && second == Result.ANSWERED ? FOR : TIE);
+    private void against(long user, long nanos) {
+        if (spent.size() >= MOST_KEPT) {
+            spent.clear();
         }
+        spent.add(user);
+        restsSince = Optional.of(nanos);
+        bet(AGAINST);
     }
 
     private void bet(char pair) {
         double before = unstaked();
         pairs.append(pair);
         double stake = before - unstaked();
-        double excess = (pair == AGAINST ? 1 : pair == FOR ? -margin.ratio() : 0) - margin.shift();
+        double excess = (pair == AGAINST || pair == BOTH ? 1 : 0) - (pair == FOR || pair == BOTH ? margin.ratio() : 0)
+                - margin.shift();
         for (int i = 0; i < BETS.length; i++) {
             wealth[i] = Math.min(MOST_WEALTH,
                     (wealth[i] + stake) * (1 + BETS[i] * excess / (margin.ratio() + margin.shift())));

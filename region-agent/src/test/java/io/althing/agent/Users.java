@@ -98,8 +98,9 @@ final class Users {
         boolean failed = down || (!away && hits(version, failing));
         boolean lost = version.equals(V1) ? down : failed && meetsOutage();
         router.probation.filter(own -> own.version().equals(version) && !copied && !away)
-                .ifPresent(own -> own.begins(user, nanos.getAsLong())
-                        .ends(failed ? (lost ? Result.LOST : Result.RESCUED) : Result.ANSWERED, nanos.getAsLong()));
+                .map(own -> own.begins(user, nanos.getAsLong()))
+                .ifPresent(request -> request.ends(
+                        failed ? (lost ? Result.LOST : Result.RESCUED) : answered(request.drawn()), nanos.getAsLong()));
         Arm arm = copied ? Arm.CANARY : choice.arm();
         prometheus.filter(server -> failed).ifPresent(server -> server.failed(arm));
         prometheus.filter(server -> !away).ifPresent(server -> server.answered(arm, nanos.getAsLong()));
@@ -115,6 +116,10 @@ final class Users {
         double bought = random.nextDouble() < buying.getOrDefault(choice.version(), 0.0) ? 1 : 0;
         telemetry.label(new FeedbackSink.Feedback(DIGITS, new FeedbackSink.Key.ByRequest(id), label(version),
                 Map.of("bought", bought)));
+    }
+
+    private Result answered(boolean drawn) {
+        return drawn && meetsOutage() ? Result.ANSWERED_ALONE : Result.ANSWERED;
     }
 
     private RequestMetrics seen(boolean copied) {

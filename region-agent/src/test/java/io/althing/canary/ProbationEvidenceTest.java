@@ -20,14 +20,24 @@ class ProbationEvidenceTest {
     private static final LogWealth ONE_IN_100 = LogWealth.bound(10_000);
 
     private final SplittableRandom random = new SplittableRandom(1);
+    private Boundary margin = MARGIN;
     private long apart = 100_000_000;
     private long nanos;
 
     private Result fails(double version, double previous) {
-        if (random.nextDouble() >= version) {
-            return Result.ANSWERED;
+        return result(random.nextDouble() < version, random.nextDouble() < previous);
+    }
+
+    private Result failsTheSame(double version, double previous) {
+        double input = random.nextDouble();
+        return result(input < version, input < previous);
+    }
+
+    private static Result result(boolean fails, boolean previousFails) {
+        if (fails) {
+            return previousFails ? Result.LOST : Result.RESCUED;
         }
-        return random.nextDouble() < previous ? Result.LOST : Result.RESCUED;
+        return previousFails ? Result.ANSWERED_ALONE : Result.ANSWERED;
     }
 
     private boolean proves(ProbationEvidence evidence, int requests, LongSupplier users, LongFunction<Result> result) {
@@ -35,8 +45,9 @@ class ProbationEvidenceTest {
             long user = users.getAsLong();
             nanos += apart;
             boolean drawn = evidence.begins(user, nanos);
-            evidence.ends(user, drawn, result.apply(user), nanos);
-            if (drawn && evidence.wealth().mixture().atLeast(ONE_IN_100)) {
+            Result outcome = result.apply(user);
+            evidence.ends(user, drawn, outcome, nanos);
+            if (drawn && outcome == Result.RESCUED && evidence.wealth().mixture().atLeast(ONE_IN_100)) {
                 return true;
             }
         }
@@ -44,20 +55,52 @@ class ProbationEvidenceTest {
     }
 
     private long provenOf100(int requests, LongSupplier users, LongFunction<Result> result) {
-        return IntStream.range(0, 100).filter(_ -> proves(new ProbationEvidence(MARGIN), requests, users, result))
+        return proven(100, requests, users, result);
+    }
+
+    private long proven(int runs, int requests, LongSupplier users, LongFunction<Result> result) {
+        return IntStream.range(0, runs).filter(_ -> proves(new ProbationEvidence(margin), requests, users, result))
                 .count();
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 120", "0.4, 300", "0.1, 3000", "0.05, 15000"})
+    @CsvSource({"1, 100", "0.4, 130", "0.1, 300", "0.05, 800", "0.02, 8000"})
     void it_proves_failures_that_the_previous_version_does_not_have(double rate, int requests) {
         assertThat(provenOf100(requests, () -> random.nextLong(200), _ -> fails(rate, 0))).isGreaterThan(90);
+    }
+
+    @Test
+    void failures_of_both_versions_hide_no_further_ones() {
+        assertThat(provenOf100(300, random::nextLong, _ -> failsTheSame(0.12, 0.02))).isGreaterThan(90);
+        assertThat(provenOf100(800, random::nextLong, _ -> fails(0.12, 0.02))).isGreaterThan(90);
+    }
+
+    @Test
+    void a_relative_margin_is_a_share_of_all_that_the_previous_version_fails() {
+        margin = new Boundary.Relative(new BigDecimal("0.5"));
+        assertThat(provenOf100(3_000, random::nextLong, _ -> failsTheSame(0.3, 0.2))).isLessThanOrEqualTo(1);
+        assertThat(provenOf100(3_000, random::nextLong, _ -> failsTheSame(0.4, 0.2))).isGreaterThan(90);
+    }
+
+    @Test
+    void a_failure_draws_one_request_each_of_the_next_other_users_and_one_at_a_time() {
+        var evidence = new ProbationEvidence(MARGIN);
+        assertThat(evidence.begins(0, nanos)).isFalse();
+        evidence.ends(0, false, Result.RESCUED, nanos);
+        assertThat(evidence.begins(0, nanos)).isFalse();
+        assertThat(evidence.begins(1, nanos)).isTrue();
+        assertThat(evidence.begins(2, nanos)).isFalse();
+        evidence.ends(1, true, Result.ANSWERED, nanos);
+        assertThat(evidence.begins(1, nanos)).isFalse();
+
+        proves(evidence, 100, random::nextLong, _ -> Result.ANSWERED);
+        assertThat(evidence.pairs().pairs()).isEqualTo("0".repeat(ProbationEvidence.DRAWS));
     }
 
     @ParameterizedTest
     @CsvSource({"0.01, 0", "0.06, 0.05", "0.5, 0.5", "0.9, 0.9", "1, 1"})
     void failures_within_the_margin_of_the_previous_version_prove_nothing(double version, double previous) {
-        assertThat(provenOf100(3_000, random::nextLong, _ -> fails(version, previous))).isLessThanOrEqualTo(1);
+        assertThat(proven(1_000, 1_000, random::nextLong, _ -> fails(version, previous))).isLessThanOrEqualTo(10);
     }
 
     @Test
@@ -85,7 +128,6 @@ class ProbationEvidenceTest {
         evidence.ends(0, false, Result.RESCUED, nanos);
         proves(evidence, 100, random::nextLong, _ -> Result.NONE);
         assertThat(evidence.pairs()).isEqualTo(ProbationEvidence.Pairs.NONE);
-        assertThat(evidence.draws()).isTrue();
     }
 
     @Test

@@ -42,12 +42,10 @@ public final class Afterlives {
         }
 
         String words() {
-            return "%s: found after a median of %s %s (nine of ten %s; missed %d of %d), %s"
+            return "%s: found after a median of %s %s (nine of ten %s; missed %d of %d), promised: at most %d"
                     .formatted(
                             harm.words(), shown(0.5), harm.unit(), shown(0.9), missed(), delays.size(),
-                            harm.promised() >= (double) Harms.NEVER
-                                    ? "not promised"
-                                    : "promised: at most " + (long) harm.promised());
+                            (long) harm.promised());
         }
 
         private String shown(double share) {

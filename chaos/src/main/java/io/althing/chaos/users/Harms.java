@@ -25,7 +25,7 @@ final class Harms {
     private Harms() {}
 
     /**
-     * @param promised the most that the median delay may be; {@link #NEVER} if it is only measured
+     * @param promised the most that the median delay may be
      * @param delay in the unit
      */
     record Harm(String words, String unit, double promised, ToLongFunction<Dice> delay) {}
@@ -33,7 +33,7 @@ final class Harms {
     /** The promises with an {@code slo} are half again what a plain mixture of eight bets needs for one metric of independent users. */
     static List<Harm> all() {
         Quality usual = Quality.USUAL;
-        return List.of(probation(0.1, NEVER), probation(0.4, HOUR),
+        return List.of(probation(0.1, 600), probation(0.4, 120),
                 new Harm("15 % wrong, slo 10 %", "labels", MARGIN * 1_365, dice -> labels(dice, 0.15)),
                 new Harm("30 % wrong, slo 10 %", "labels", MARGIN * 117, dice -> labels(dice, 0.3)),
                 new Harm("all wrong, slo 10 %", "labels", MARGIN * 11, dice -> labels(dice, 1)),

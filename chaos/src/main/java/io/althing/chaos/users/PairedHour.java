@@ -47,8 +47,8 @@ final class PairedHour {
                 boolean lost = dice.chance(failing) || (sameInputs ? luck.errors() : luck.previousErrors()) < errors;
                 long nanos = second * SECOND + each * SECOND / perSecond;
                 boolean drawn = evidence.begins(visitor.id(), nanos);
-                evidence.ends(visitor.id(), drawn, !fails ? Result.ANSWERED : lost ? Result.LOST : Result.RESCUED,
-                        nanos);
+                Result answered = drawn && lost ? Result.ANSWERED_ALONE : Result.ANSWERED;
+                evidence.ends(visitor.id(), drawn, !fails ? answered : lost ? Result.LOST : Result.RESCUED, nanos);
                 paired |= drawn && fails;
             }
             if (paired && evidence.wealth().mixture().atLeast(BOUND)) {

@@ -123,14 +123,18 @@ final class InferCall {
         Optional<OnProbation> tried = shared.gateway.probation(model, side.hosted().version()).filter(_ -> !tester);
         probation = tried.filter(stable -> choice.arm() == Arm.STABLE && previous(stable).isPresent());
         if (choice.arm() == Arm.STABLE) {
-            probation.ifPresent(stable -> own.onProbation(stable, true));
+            probation.ifPresent(stable -> own.onProbation(call(stable), true));
             ask(side.hosted(), probation.isPresent());
         } else if (own.allowed() || side.hosted().restarting()) {
-            tried.ifPresent(monitored -> own.onProbation(monitored, false));
+            tried.ifPresent(monitored -> own.onProbation(call(monitored), false));
             ask(side.hosted(), true);
         } else {
             askStable(Fallback.EJECTED);
         }
+    }
+
+    private ProbationCall call(OnProbation version) {
+        return new ProbationCall(shared, context, facts, lease, message, version, previous(version));
     }
 
     private Optional<HostedVersion> previous(OnProbation stable) {

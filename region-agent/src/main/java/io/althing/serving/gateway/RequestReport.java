@@ -6,7 +6,6 @@ import io.althing.registry.ModelName;
 import io.althing.registry.VersionId;
 import io.althing.serving.gateway.HostedVersion.Outcome;
 import io.althing.serving.oip.RequestMetrics;
-import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.TrafficSplit;
 
 import java.util.Optional;
@@ -41,7 +40,7 @@ final class RequestReport {
     /** When stable answered in a late canary's place. */
     private Optional<Long> replacedAt = Optional.empty();
     private Optional<Long> candidateTook = Optional.empty();
-    private Optional<OnProbation.Request> probation = Optional.empty();
+    private Optional<ProbationCall> probation = Optional.empty();
     /** Whether the version that is asked like a canary is the stable one. The breaker is that of another. */
     private boolean stableOnProbation;
 
@@ -72,13 +71,13 @@ final class RequestReport {
     }
 
     /** The version that is asked now is on probation. */
-    void onProbation(OnProbation version, boolean stable) {
-        probation = Optional.of(version.begins(facts.unit(), receivedAt));
+    void onProbation(ProbationCall call, boolean stable) {
+        probation = Optional.of(call);
         stableOnProbation = stable;
     }
 
     private void tellProbation(ProbationEvidence.Result result) {
-        probation.ifPresent(request -> request.ends(result, shared.parts.chance().nanoClock().getAsLong()));
+        probation.ifPresent(call -> call.ends(result));
         probation = Optional.empty();
     }
 

@@ -14,11 +14,21 @@ public final class OnProbation {
     private volatile boolean draws;
     private volatile long rescued;
 
-    /** A request that is under way. */
+    /**
+     * A request that is under way.
+     *
+     * @param drawn whether its result must be that of both versions
+     */
     public record Request(OnProbation of, long user, boolean drawn) {
+        /** The same request, no longer drawn, since it cannot be asked of both versions. */
+        public Request withdrawn(long nanos) {
+            ends(ProbationEvidence.Result.NONE, nanos);
+            return new Request(of, user, false);
+        }
+
         /** To be called once. */
         public void ends(ProbationEvidence.Result result, long nanos) {
-            if (drawn || result == ProbationEvidence.Result.RESCUED || result == ProbationEvidence.Result.LOST) {
+            if (drawn || result == ProbationEvidence.Result.RESCUED) {
                 of.ends(this, result, nanos);
             }
         }

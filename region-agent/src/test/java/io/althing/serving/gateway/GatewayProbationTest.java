@@ -1,5 +1,6 @@
 package io.althing.serving.gateway;
 
+import static io.althing.raft.RaftTestCluster.await;
 import static io.althing.serving.route.TrafficRouterContract.DIGITS;
 import static io.althing.serving.route.TrafficRouterContract.V1;
 import static io.althing.serving.route.TrafficRouterContract.V2;
@@ -14,6 +15,7 @@ import java.math.BigDecimal;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -64,23 +66,57 @@ class GatewayProbationTest {
         assertThat(bed.seen()).hasSize(2).allMatch(seen -> seen.key().version().equals(V2) && seen.request().failed());
     }
 
-    @Test
-    void a_failure_of_both_is_no_evidence_against_it() throws Exception {
-        bed.models().mood(V1, FakeModels.Mood.FAILS);
+    /** The next request is drawn. */
+    private void failsOnce() throws Exception {
         bed.models().mood(V2, FakeModels.Mood.FAILS);
         bed.infer();
+        bed.models().mood(V2, FakeModels.Mood.ANSWERS);
+    }
+
+    @Test
+    void a_failure_of_both_is_no_evidence_against_it() throws Exception {
+        failsOnce();
+        bed.models().mood(V1, FakeModels.Mood.FAILS);
+        bed.models().mood(V2, FakeModels.Mood.FAILS);
 
         assertThat(bed.infer().statusCode()).isEqualTo(500);
-        assertThat(pairs()).isEqualTo("0");
+        assertThat(pairs()).isEqualTo("=");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ANSWERS, 0", "FAILS, -", "REFUSES, -", "HANGS, -", "BUSY, ''", "AWAY, ''", "RESTARTS, ''"})
+    void after_a_failure_the_previous_version_gets_a_copy_that_counts_for_nothing_else(FakeModels.Mood previous,
+            String pair) throws Exception {
+        failsOnce();
+        bed.models().mood(V1, previous);
+
+        HttpResponse<String> answer = bed.infer();
+
+        assertThat(GatewayBed.version(answer)).isEqualTo("v2");
+        assertThat(GatewayBed.header(answer, "althing-fallback")).isEmpty();
+        await("the end of the copy", () -> probation.read(ProbationEvidence::draws));
+        assertThat(pairs()).isEqualTo(pair);
+        assertThat(bed.seen()).hasSize(2).allMatch(seen -> seen.key().version().equals(V2));
+    }
+
+    @Test
+    void a_version_that_answers_causes_no_copies() throws Exception {
+        int before = bed.models().asked.getOrDefault(V1, new AtomicInteger()).get();
+        bed.infer();
+        bed.infer();
+
+        assertThat(probation.read(ProbationEvidence::draws)).isFalse();
+        assertThat(bed.models().asked.getOrDefault(V1, new AtomicInteger())).hasValue(before);
     }
 
     @ParameterizedTest
     @CsvSource({"REFUSES", "FAILS"})
     void a_request_that_it_refuses_and_the_previous_one_does_not_answer_is_the_callers_mistake(FakeModels.Mood previous)
             throws Exception {
+        failsOnce();
+        bed.seen().clear();
         bed.models().mood(V1, previous);
         bed.models().mood(V2, FakeModels.Mood.REFUSES);
-        bed.infer();
 
         assertThat(bed.infer().statusCode()).isEqualTo(400);
         assertThat(pairs()).isEmpty();
