@@ -62,6 +62,11 @@ final class Mutants {
                         "what stable answers for an overloaded canary counts for the canary",
                         "io.althing.serving.gateway.RequestReport", woven("tell", Advices.WhoeverAnswered.class),
                         new Where.Users()),
+                new Mutant("overlooks-wrong-answers", "nobody compares the versions' answers",
+                        "io.althing.canary.AnswerShift", woven("bet", Advices.NotDone.class), new Where.Users()),
+                new Mutant("forgets-awaited-labels", "a restart loses the requests whose labels are awaited",
+                        "io.althing.telemetry.AwaitedRequests", woven("save", Advices.NotDone.class),
+                        new Where.Users()),
                 new Mutant("mirrors-testers", "testers get the old version while requests are copied",
                         "io.althing.serving.route.TrafficSplit", woven("choose", Advices.Mirrored.class),
                         new Where.Users()));

@@ -11,6 +11,7 @@ import io.althing.serving.route.ActualWeights;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -42,6 +43,7 @@ final class Account {
     private boolean flooded;
     private long labelled;
     private long bought;
+    private BiConsumer<Visit, Feedback> joined = (_, _) -> {};
 
     /** A request under way. */
     record Visit(User user, long at, Optional<CanaryShare> share) {}
@@ -162,9 +164,17 @@ final class Account {
         return latest;
     }
 
+    /** Tells the listener of all feedback that is joined. */
+    void onJoined(BiConsumer<Visit, Feedback> listener) {
+        joined = listener;
+    }
+
     /** Feedback was answered. */
     void told(Visit visit, Feedback feedback, Fate fate) {
         User user = visit.user();
+        if (fate == Fate.JOINED) {
+            joined.accept(visit, feedback);
+        }
         if (fate == Fate.JOINED && user.compared() && user.canary && !user.returned) {
             if (feedback.label().isPresent() && !user.labelled) {
                 user.labelled = true;

@@ -83,8 +83,9 @@ final class Models implements ModelRuntime {
             throw new InferenceException(InferenceException.Fault.MODEL, "no answer");
         }
         long right = question % 10;
+        long answer = dice.chance(nature.wrong()) ? (right + 1) % 10 : right;
         return List.of(new Tensor.Longs("output", new long[]{1, 1},
-                new long[]{dice.chance(nature.wrong()) ? (right + 1) % 10 : right}));
+                new long[]{nature.equals(Nature.CONSTANT) ? 0 : answer}));
     }
 
     @Override

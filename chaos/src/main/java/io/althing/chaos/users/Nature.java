@@ -21,6 +21,9 @@ record Nature(String name, double errors, double wrong, double millis, double bu
     private static final Nature WRONG = new Nature("wrong", 0.004, 0.3, 12, 0.3);
     private static final Nature UNSOLD = new Nature("nobody buys", 0.004, 0.08, 12, 0);
 
+    /** Answers 0 to everybody, which no metric of the profiles shows. */
+    static final Nature CONSTANT = new Nature("answers 0", 0.004, 0.9, 12, 0.3);
+
     /** One by which users come to harm that the policy's metrics can show. */
     static Nature harmful(Dice dice, Policies.Metrics metrics) {
         return switch (metrics) {

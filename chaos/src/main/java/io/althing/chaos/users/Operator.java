@@ -3,6 +3,7 @@ package io.althing.chaos.users;
 import io.althing.chaos.sim.part.SimPeople;
 import io.althing.chaos.sim.part.SimPeople.Wish;
 import io.althing.registry.Command;
+import io.althing.registry.Finding;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
@@ -61,6 +62,11 @@ final class Operator {
                 .orElse("");
     }
 
+    private boolean drifted() {
+        return town.read(state -> state.get(Table.REGION_ROLLOUTS, Table.key(id, Town.region())))
+                .filter(part -> part.findings().contains(Finding.DRIFT)).isPresent();
+    }
+
     private void look() {
         rollout().ifPresent(rollout -> {
             String now = rollout.state() + ": " + waits();
@@ -73,6 +79,8 @@ final class Operator {
                 town.ask(new Wish(rollout.approvals().isEmpty() ? SimPeople.ANNA : SimPeople.ADAM,
                         Optional.of(rollout.revision()),
                         new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""), receipt -> {}));
+            } else if (rollout.state() == Rollout.State.PAUSED && drifted()) {
+                types(new Command.AbortRollout(id, "its answers are wrong"));
             } else if (!typing) {
                 Matcher named = NAMED.matcher(now);
                 if (named.find()) {

@@ -15,13 +15,17 @@ import java.util.stream.Stream;
 record Plan(Policies.Strategy strategy, Policies.Metrics metrics, String policy, Nature next, Habits habits,
         List<Mishap> mishaps) {
     private static final double HARMLESS = 0.75;
+    private static final double CONSTANT = 0.3;
 
     static Plan drawn(Dice dice) {
         var metrics = dice.pick(List.of(Policies.Metrics.STANDARD, Policies.Metrics.STANDARD,
                 Policies.Metrics.ACCURACY, Policies.Metrics.REVENUE));
         var strategy = Policies.Strategy.drawn(dice.of("strategy"));
+        Nature next = dice.chance(HARMLESS) ? Nature.GOOD : Nature.harmful(dice, metrics);
+        boolean constant = !next.harmless() && metrics == Policies.Metrics.STANDARD
+                && strategy != Policies.Strategy.BLUE_GREEN && dice.of("constant").chance(CONSTANT);
         return new Plan(strategy, metrics, Policies.text(dice.of("policy"), strategy, metrics),
-                dice.chance(HARMLESS) ? Nature.GOOD : Nature.harmful(dice, metrics), Habits.drawn(dice.of("habits")),
+                constant ? Nature.CONSTANT : next, Habits.drawn(dice.of("habits")),
                 Mishap.drawn(dice.of("mishaps")));
     }
 

@@ -37,6 +37,7 @@ final class UserLife {
     private final Account account;
     private final Crowd crowd;
     private final Evidence evidence;
+    private final KeptLabels labels;
     private long restarts;
     private long outageUntil;
     private double failing;
@@ -74,6 +75,8 @@ final class UserLife {
         this.account = new Account(agenda, MODEL, breaches, this::actual);
         this.crowd = new Crowd(agenda, dice.of("users"), MODEL, plan, town::served, account);
         this.evidence = new Evidence(agenda, breaches);
+        this.labels = new KeptLabels(agenda, town, breaches);
+        account.onJoined(labels::joined);
         if (plan.strategy() == Policies.Strategy.BANDIT) {
             // whoever a new weight moves is left out, and it moves them at every check
             evidence.forgot();
@@ -113,6 +116,9 @@ final class UserLife {
         account.close();
         crowd.leave();
         Optional<Rollout> last = operator.rollout();
+        if (plan.next().equals(Nature.CONSTANT) && last.filter(r -> r.state() == Rollout.State.SUCCEEDED).isPresent()) {
+            breaches.report("wrong-answers-ask-a-person", "a version that answers 0 to everybody has succeeded");
+        }
         return new Outcome(seed, plan, last.map(Rollout::state).orElse(Rollout.State.ABORTED),
                 last.map(Rollout::why).orElse("never began") + "; last finding " + found,
                 (agenda.now() - begun) / SECOND, account.requests(),
@@ -128,6 +134,7 @@ final class UserLife {
             case Mishap.Restart restart -> {
                 restarts--;
                 evidence.forgot();
+                labels.crashes();
                 town.agent().crash();
                 agenda.after(2 * SECOND, "restart", town.agent()::restart);
             }
