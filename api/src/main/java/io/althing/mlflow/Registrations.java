@@ -140,6 +140,7 @@ final class Registrations {
                     : "' is a prompt, so it takes no model as a version."));
         }
         Source source = Source.of(view, exchange.origin(), address);
+        source.original().ifPresent(original -> view.requireCopyable(original.model(), original.version()));
         Optional<VersionDetails> earlier = VersionDetails.requested(view.state(), model, request);
         return new Plan(model, source, earlier, earlier.isPresent() && earlier.equals(view.newest(model)),
                 earlier.filter(version -> (Source.loggedModel(address).isPresent() && source.files().isEmpty())

@@ -109,6 +109,14 @@ final class View {
         return version;
     }
 
+    /** A copy of a quarantined version would have the same files, and no quarantine. */
+    void requireCopyable(ModelName model, VersionId version) {
+        Pointers.quarantine(state, model, version).ifPresent(why -> {
+            throw Refusals.invalid(model + " " + version + " is quarantined (" + why
+                    + "). To copy it all the same: althing version lift-quarantine " + model + " " + version);
+        });
+    }
+
     private Optional<String> quarantine(VersionDetails version) {
         return Pointers.quarantine(state, version.model(), version.version());
     }

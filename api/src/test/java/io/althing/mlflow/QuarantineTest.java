@@ -58,6 +58,14 @@ class QuarantineTest {
     }
 
     @Test
+    void only_a_version_without_a_quarantine_can_be_copied() {
+        View view = view(new Event.VersionQuarantined(DIGITS, V2, "harm"));
+
+        view.requireCopyable(DIGITS, V1);
+        assertThatThrownBy(() -> view.requireCopyable(DIGITS, V2)).hasMessageContaining("is quarantined (harm)");
+    }
+
+    @Test
     void a_region_gives_what_most_of_its_users_get_unless_an_alias_has_its_name() {
         var rollout = town.rollout(V2, Town.AP);
         town.advance(rollout, Town.AP);
