@@ -259,7 +259,7 @@ public final class Words {
                     "full promotion approved by " + People.approver(e.approval()) + because(e.approval().comment()));
             case Event.UrgencySettled e -> Optional.of((e.granted()
                     ? "all users get the version at once"
-                    : "full promotion rejected; the rollout goes on in its steps") + because(e.why()));
+                    : "no full promotion; the rollout keeps its steps") + because(e.why()));
             case Event.RolloutApproved e ->
                 Optional.of("approved by " + People.approver(e.approval()) + because(e.approval().comment()));
             case Event.RolloutMoved e -> Optional.of("rollout " + of(e.state())

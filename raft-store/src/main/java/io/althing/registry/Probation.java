@@ -24,10 +24,14 @@ public record Probation(RolloutId rollout, VersionId version, long durationMilli
                 margin(policy.analysis()), policy.analysis().alphaRollback());
     }
 
-    /** The {@code promoteWithin} of the error rate; 1 in 100 if there is none. */
+    /** The {@code promoteWithin} of the error rate; without one 1 in 100, or its {@code rollbackBeyond} if that allows more. */
     public static Boundary margin(RegionPolicy.Analysis analysis) {
         return analysis.metrics().stream().filter(rule -> MetricNames.source(rule) == MetricNames.Source.REQUESTS)
-                .flatMap(rule -> rule.promoteWithin().stream()).findFirst().orElse(USUAL_MARGIN);
+                .flatMap(rule -> rule.promoteWithin().or(() -> rule.rollbackBeyond().filter(
+                        beyond -> beyond instanceof Boundary.Absolute
+                                && beyond.value().compareTo(USUAL_MARGIN.value()) > 0))
+                        .stream())
+                .findFirst().orElse(USUAL_MARGIN);
     }
 
     /** Whether the evidence is that of a probation, and not of a canary's checks. */

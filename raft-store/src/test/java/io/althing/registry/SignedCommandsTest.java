@@ -50,6 +50,8 @@ class SignedCommandsTest {
         acts.add(new Act(Town.EU, copy(agreeing),
                 new Command.VoteOnCandidate(1, 1, Town.EU, false, List.of(objection), Town.signed(Town.EU))));
         Town town = Town.serving();
+        acts.add(new Act(Town.US, copy(town), new ReportAlarm(Town.DIGITS, Town.US, Town.V1, Alarm.Metric.ACCURACY,
+                true, 0, "12 of 12 labels are wrong", Town.signed(Town.US))));
         RolloutId rollout = town.rollout(Town.V3);
         town.advance(rollout, Town.AP);
         town.advance(rollout, Town.US);

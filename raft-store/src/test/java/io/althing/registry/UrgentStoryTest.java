@@ -138,6 +138,21 @@ public class UrgentStoryTest {
     }
 
     @Test
+    void an_approval_of_an_earlier_request_ends_no_later_pause() {
+        town = Town.serving(1);
+        RolloutId id = town.rollout(V2);
+        town.advance(id, AP);
+        promotes(id, OPERATOR);
+        town.does(OPERATOR, new Command.PauseRollout(id, "its answers look wrong"));
+
+        refused(id, APPROVER, new Command.ApproveRollout(id, Command.ApprovalMeaning.APPROVE, ""));
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.PAUSED);
+        promotes(id, OPERATOR);
+        approves(id, APPROVER);
+        takesAllUsers(id, List.of(EU, AP, US));
+    }
+
+    @Test
     void without_approvals_in_the_policy_it_takes_effect_at_once_and_ends_a_holdback() {
         town = Town.serving(p -> Papers.approvedBy(0, p).with(new RegionPolicy.Monitoring(200, 86_400_000)), g -> g);
         RolloutId id = town.rollout(V2);

@@ -37,6 +37,7 @@ public record RequestedRollout(String name, ModelName model, VersionId version, 
 
     /** What the file asks for, on a line each: the same however it was written, and another as soon as it asks for something else. */
     public String text() {
-        return String.join("\n", name, model.value(), version.value(), regions.toString(), reason);
+        return String.join("\n", name, model.value(), version.value(), regions.toString(), reason)
+                + (despiteQuarantine ? "\ndespite its quarantine" : "");
     }
 }

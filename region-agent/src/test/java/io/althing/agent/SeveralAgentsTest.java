@@ -92,7 +92,7 @@ class SeveralAgentsTest {
 
     @Test
     void a_pass_that_arrives_after_the_lease_has_ended_raises_nothing() throws IOException {
-        standby(new FakeRouter()).traffic.silent.add(World.V2);
+        standby(new FakeRouter()).traffic.silent.addAll(List.of(World.V1, World.V2));
         a.link.holdsFenced = true;
         RolloutId id = canary(World.V2, World.AP);
         world.until("a reports a pass", a.link::holds);

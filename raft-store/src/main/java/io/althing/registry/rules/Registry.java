@@ -136,7 +136,8 @@ public final class Registry {
     }
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
-        Outcome ended = SegmentRollbacks.after(context, RolloutEnd.after(context, outcome));
+        Outcome ended = UrgentRollouts.after(context,
+                SegmentRollbacks.after(context, RolloutEnd.after(context, outcome)));
         return Alarms.after(context, Pointers.after(context, GovernedAlias.after(context, ended)));
     }
 

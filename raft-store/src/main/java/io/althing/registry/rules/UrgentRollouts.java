@@ -13,6 +13,7 @@ import io.althing.registry.Urgency;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Rollouts that give their version to all users at once. They pass what only paces a rollout: steps, pauses, monitoring, waves, {@code requires},
@@ -145,6 +146,24 @@ final class UrgentRollouts {
                     .forEach(part -> story.addAll(RolloutSteps.monitored(context, rollout, part)));
         }
         return story.accepted();
+    }
+
+    /** A pause is news that whoever asked for a full promotion did not have, so it withdraws the request. */
+    static Outcome after(DecisionContext context, Outcome outcome) {
+        if (!(outcome instanceof Outcome.Accepted accepted)) {
+            return outcome;
+        }
+        List<Event.UrgencySettled> withdrawn = accepted.events().stream()
+                .flatMap(event -> event instanceof Event.RolloutMoved moved && moved.state() == Rollout.State.PAUSED
+                        ? context.state().get(Table.ROLLOUTS, moved.rollout().value()).stream()
+                        : Stream.empty())
+                .filter(rollout -> rollout.urgencyAwaited().isPresent()).distinct()
+                .map(rollout -> new Event.UrgencySettled(rollout.id(), false,
+                        "the rollout has paused since; request the full promotion again if it is still meant"))
+                .toList();
+        return withdrawn.isEmpty()
+                ? outcome
+                : DecisionContext.accept(Stream.<Event>concat(accepted.events().stream(), withdrawn.stream()).toList());
     }
 
     /** The wait with the full promotion that waits for approvals. For people only. */
