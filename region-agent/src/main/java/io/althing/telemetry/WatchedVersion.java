@@ -41,12 +41,18 @@ public final class WatchedVersion {
 
     synchronized void request(RequestOutcome request, long now) {
         lastRequest = now;
-        watch.request(request.unit(), request.failed(), request.worked() / NANOS, request.prediction(), now);
+        watch.request(request.unit(), request.counts() ? request.failed() : unanswered(request),
+                request.worked() / NANOS, request.prediction(), now);
         sated = watch.sated();
         if (sampling && !request.failed()) {
             request.prediction().ifPresent(prediction -> old.offer(request.name().orElse(request.requestId()),
                     new OldRequests.Request(user(request.unit(), request.requestId()), prediction, now)));
         }
+    }
+
+    /** Whether the caller got no answer through no fault of their own. That is an error even where a rollout blames no version, as under overload. */
+    static boolean unanswered(RequestOutcome request) {
+        return request.servedBy().isEmpty() && !request.part().refused();
     }
 
     /** A request that names no user has its id in that place. */

@@ -78,7 +78,8 @@ public final class Watches implements TrafficObserver {
         var side = new Side(key.rollout(), key.arm().get());
         return request -> {
             Followed own = of(key.model()).get(key.version());
-            if (own == null || request.cause() != Cause.BUCKET || !request.counts()) {
+            if (own == null || request.cause() != Cause.BUCKET
+                    || !(request.counts() || WatchedVersion.unanswered(request))) {
                 return;
             }
             if (!own.sides().containsKey(side)) {

@@ -65,6 +65,13 @@ final class LabelOrder {
         return true;
     }
 
+    /** Forgets the waiting labels, and expects the next ones to be as late as the predecessor's. */
+    void succeed(LabelOrder predecessor) {
+        waiting.clear();
+        Arrays.setAll(agesOfRight, age -> agesOfRight[age] + predecessor.agesOfRight[age]);
+        Arrays.setAll(agesOfWrong, age -> agesOfWrong[age] + predecessor.agesOfWrong[age]);
+    }
+
     private boolean sampled(Label label) {
         return Integer.numberOfTrailingZeros(label.lot()) >= halvings + (label.asked() < widened ? 1 : 0);
     }

@@ -1,9 +1,12 @@
 package io.althing.watch;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,8 +18,13 @@ final class MetricWatch {
     private static final double EVIDENCE = 10_000_000 * 100.0 * 5;
     private static final int SHORTEST_BLOCK = 30;
     private static final int LONGEST_BLOCK = 5_000;
+    private static final int MOST_FORMER = 8;
 
     private final List<Signal> signals = new ArrayList<>();
+    /** One for each acceptance in force, the oldest first. */
+    private final List<FormerPast> former = new ArrayList<>();
+    /** Whether the past overrides the {@code slo} where it allows more. */
+    private boolean aboveSlo;
     private @Nullable Change change;
     private Share block = Share.NONE;
     private long observations;
@@ -39,8 +47,12 @@ final class MetricWatch {
 
     /** @param slack loss that is too small to matter */
     Limit limit(int signal, double slack, OptionalDouble slo, int tests) {
-        double own = Math.min(1, signal(signal).past().tolerated() + slack);
-        return slo.isPresent() && (accepted == 0 || slo.getAsDouble() >= own)
+        return limit(signal(signal), aboveSlo, slack, slo, tests);
+    }
+
+    private static Limit limit(Signal signal, boolean aboveSlo, double slack, OptionalDouble slo, int tests) {
+        double own = Math.min(1, signal.past().tolerated() + slack);
+        return slo.isPresent() && (!aboveSlo || slo.getAsDouble() >= own)
                 ? new Limit(slo.getAsDouble(), true, tests)
                 : new Limit(own, false, tests);
     }
@@ -77,14 +89,67 @@ final class MetricWatch {
         return true;
     }
 
-    /** Learns anew what is normal, unless it has done so for that acceptance. */
-    void accept(long acceptance) {
-        if (acceptance != 0 && acceptance != accepted) {
-            accepted = acceptance;
-            signals.clear();
-            change = null;
-            block = Share.NONE;
+    /**
+     * Puts the past aside and learns anew what is normal, unless it has done so for that acceptance.
+     *
+     * @param signal tells when the trouble is over
+     */
+    void accept(long acceptance, int signal) {
+        if (acceptance == 0 || acceptance == accepted) {
+            return;
         }
+        accepted = acceptance;
+        Share suspect = signal(signal).suspect();
+        Share trouble = change().map(Change::seen).orElse(suspect);
+        calm();
+        if (former.size() == MOST_FORMER) {
+            former.removeFirst();
+        }
+        former.add(new FormerPast(List.copyOf(signals), aboveSlo, signal, trouble, Share.NONE));
+        signals.clear();
+        aboveSlo = true;
+    }
+
+    /** The signal that has raised the alarm, or else is nearest to one. */
+    int worst() {
+        return change().map(Change::signal).or(() -> IntStream.range(0, signals.size()).boxed()
+                .max(Comparator.comparingDouble(signal -> signal(signal).excess()))).orElse(0);
+    }
+
+    /** Takes an observation of each signal, and goes back to the oldest past by which the version is well again. */
+    void reconsider(IntToDoubleFunction loss, double slack, OptionalDouble slo) {
+        former.replaceAll(past -> past.after(loss.applyAsDouble(past.signal()),
+                limit(past.signals().get(past.signal()), past.aboveSlo(), slack, slo, 1).allowed()));
+        for (int age = 0; age < former.size(); age++) {
+            FormerPast past = former.get(age);
+            if (past.returns()) {
+                learned(past.signals(), past.aboveSlo());
+                former.subList(age, former.size()).clear();
+            }
+        }
+    }
+
+    /** Begins with the predecessor's past, unless the version knows as much of its own. */
+    void inherit(MetricWatch predecessor) {
+        List<Signal> theirs = Signal.inherited(predecessor.signals);
+        if (former.isEmpty() && !theirs.isEmpty()
+                && signal(0).past().observations() < theirs.getFirst().past().observations()) {
+            learned(theirs, false);
+            predecessor.former.stream().map(FormerPast::inherited).forEach(former::add);
+        }
+    }
+
+    private void learned(List<Signal> others, boolean overrides) {
+        signals.clear();
+        signals.addAll(others);
+        aboveSlo = overrides;
+    }
+
+    /** Forgets the alarm, and what might have led to one. */
+    void calm() {
+        signals.forEach(Signal::reset);
+        change = null;
+        block = Share.NONE;
     }
 
     Optional<Change> change() {

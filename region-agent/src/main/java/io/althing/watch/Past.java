@@ -11,6 +11,8 @@ final class Past {
     private static final int WEEK = 7 * 24;
     /** A version with few users learns for longer. */
     private static final int ENOUGH = 10_000;
+    /** A predecessor's past counts for so many observations, and the version's own soon outweigh it. */
+    private static final int INHERITED = 500;
     private static final double MUCH = 0.1;
     private static final double SURELY_BELOW = 4.5;
     private static final double LIKELY_ABOVE = -2;
@@ -51,6 +53,18 @@ final class Past {
         }
         all = all.plus(seen);
         ofHour = ofHour.plus(seen);
+    }
+
+    /** The past with which a successor begins. */
+    Past inherited() {
+        var next = new Past();
+        double count = Math.min(all.count(), INHERITED);
+        next.all = new Share(Math.max(worst, all.mean()) * count, count);
+        return next;
+    }
+
+    double observations() {
+        return all.count();
     }
 
     /** Twice the odds of the normal loss; 1 while nothing is known. */

@@ -1,9 +1,11 @@
 package io.althing.watch;
 
+import java.util.List;
+
 /** One loss under watch. What may be the beginning of a change joins the past only once it has proved to be none. */
 final class Signal {
     private final ChangeDetector detector = new ChangeDetector();
-    private final Past past = new Past();
+    private Past past = new Past();
     /** Page's cumulative sum of the loss above the allowed one. The suspect stretch began when it was last 0. */
     private double excess;
     private Share suspect = Share.NONE;
@@ -24,6 +26,19 @@ final class Signal {
             unlearned = Share.NONE;
         }
         return detector.add(loss, allowed);
+    }
+
+    /** The signals with which a successor begins. */
+    static List<Signal> inherited(List<Signal> signals) {
+        return signals.stream().map(signal -> {
+            var next = new Signal();
+            next.past = signal.past.inherited();
+            return next;
+        }).toList();
+    }
+
+    double excess() {
+        return excess;
     }
 
     Past past() {

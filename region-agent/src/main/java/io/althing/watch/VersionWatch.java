@@ -44,6 +44,17 @@ public final class VersionWatch {
         public static final Allowed BY_PAST = new Allowed(OptionalDouble.empty(), OptionalDouble.empty(), 0);
     }
 
+    /**
+     * The version begins to serve, or returns: it keeps its past and no alarm. While that is short, errors and accuracy are held against the predecessor's.
+     * Latency and answers are not, since a new version may be meant to differ in them.
+     */
+    public void succeed(VersionWatch predecessor) {
+        metrics.values().forEach(MetricWatch::calm);
+        labels.succeed(predecessor.labels);
+        of(Metric.ERRORS).inherit(predecessor.of(Metric.ERRORS));
+        of(Metric.ACCURACY).inherit(predecessor.of(Metric.ACCURACY));
+    }
+
     /** Counts a request. */
     public void request(String user, boolean failed, double millis, Optional<String> prediction, long now) {
         Slice open = slice(now);
@@ -125,6 +136,7 @@ public final class VersionWatch {
             return;
         }
         MetricWatch watch = of(metric);
+        watch.reconsider(shares::loss, shares.slack(), slo);
         IntFunction<MetricWatch.Limit> limit = signal -> watch.limit(signal, shares.slack(), slo, shares.signals());
         int alarmed = watch.change().map(MetricWatch.Change::signal).orElse(0);
         watch.recover(shares.loss(alarmed), limit.apply(alarmed));
@@ -141,6 +153,9 @@ public final class VersionWatch {
         MetricWatch watch = of(Metric.ACCURACY);
         boolean first = turn == RecentUsers.Turn.FIRST;
         double loss = label.wrong() ? 1 : 0;
+        if (first) {
+            watch.reconsider(_ -> loss, LABEL_SLACK, allowed.wrong());
+        }
         MetricWatch.Limit limit = watch.limit(FIRST, LABEL_SLACK, allowed.wrong(), 1);
         boolean quiet = watch.change().isEmpty();
         boolean blockEnds = first && watch.recover(loss, limit);
@@ -183,12 +198,13 @@ public final class VersionWatch {
     }
 
     /**
-     * A person accepts the present state: the alarm ends, and the metric's past begins anew. It overrides the {@code slo} where it allows more.
+     * A person accepts the present state: the alarm ends, and the metric's past begins anew. It overrides the {@code slo} where it allows more. The former
+     * past returns when the version is well by it again.
      *
      * @param acceptance names it; 0 and the last one change nothing
      */
     public void accept(Metric metric, long acceptance) {
-        of(metric).accept(acceptance);
+        of(metric).accept(acceptance, metric == Metric.ACCURACY ? FIRST : of(metric).worst());
     }
 
     private MetricWatch of(Metric metric) {

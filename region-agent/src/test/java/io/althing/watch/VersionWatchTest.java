@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
@@ -79,6 +80,41 @@ class VersionWatchTest {
         watch.accept(Metric.ACCURACY, 7);
         labels(50, _ -> Optional.empty(), _ -> true);
         assertThat(degraded()).containsExactly(Metric.ACCURACY);
+    }
+
+    @Test
+    void luck_ends_no_acceptance() {
+        allowed = SLO;
+        var dice = new SplittableRandom(1);
+        labels(1_000, _ -> Optional.empty(), _ -> dice.nextInt(5) == 0);
+        assertThat(degraded()).containsExactly(Metric.ACCURACY);
+        watch.accept(Metric.ACCURACY, 7);
+        for (int round = 0; round < 200; round++) {
+            labels(1_000, _ -> Optional.empty(), _ -> dice.nextInt(5) == 0);
+            assertThat(degraded()).isEmpty();
+        }
+
+        labels(100, _ -> Optional.empty(), _ -> true);
+        watch.accept(Metric.ACCURACY, 8);
+        labels(2_000, _ -> Optional.empty(), _ -> true);
+        labels(200, _ -> Optional.empty(), label -> label % 5 == 0);
+        assertThat(degraded()).isEmpty();
+        labels(100, _ -> Optional.empty(), _ -> true);
+        assertThat(degraded()).as("the level that was accepted first has returned").containsExactly(Metric.ACCURACY);
+    }
+
+    @Test
+    void accepted_errors_and_latency_end_with_their_trouble() {
+        serveWell(100);
+        for (int acceptance = 1; acceptance <= 2; acceptance++) {
+            serve(30, user -> user >= 20, 500, user -> "" + user % 10);
+            assertThat(degraded()).containsExactly(Metric.ERRORS, Metric.LATENCY);
+            watch.accept(Metric.ERRORS, acceptance);
+            watch.accept(Metric.LATENCY, acceptance);
+            serve(400, user -> user >= 20, 500, user -> "" + user % 10);
+            assertThat(degraded()).isEmpty();
+            serveWell(40);
+        }
     }
 
     @Test

@@ -32,10 +32,12 @@ final class WatchedLife {
     private final double labelled;
     private final Delay delay;
     private final VersionWatch.Allowed allowed;
-    private final VersionWatch watch = new VersionWatch();
+    private VersionWatch watch = new VersionWatch();
     private final Map<Long, List<Label>> awaited = new HashMap<>();
     private long now;
     private long requests;
+    /** After so many requests an equal version takes over. */
+    private long succession = Long.MAX_VALUE;
 
     /** When labels come. */
     private enum Delay {
@@ -56,6 +58,7 @@ final class WatchedLife {
     /** With habits by the seed. */
     WatchedLife(Dice dice) {
         this(dice, dice.pick(List.of(0.2, 2.0, 20.0)), dice.pick(List.of(Delay.values())), dice.chance(0.5));
+        this.succession = dice.of("succession").pick(List.of(300L, 3_000L, 15_000L, Long.MAX_VALUE));
     }
 
     private WatchedLife(Dice dice, double perSecond, Delay delay, boolean slo) {
@@ -101,6 +104,13 @@ final class WatchedLife {
     }
 
     private void tick(Quality quality) {
+        if (requests >= succession) {
+            succession = Long.MAX_VALUE;
+            VersionWatch predecessor = watch;
+            watch = new VersionWatch();
+            watch.succeed(predecessor);
+            awaited.clear();
+        }
         double phase = cycle * StrictMath.sin(2 * Math.PI * (now % DAY) / DAY);
         double strain = 1 + phase / 3;
         boolean hiccup = dice.chance(HICCUPS_A_TICK);

@@ -35,6 +35,8 @@ final class ModelWatch {
     private static final long KEEP_MILLIS = Duration.ofMinutes(5).toMillis();
     /** While the past is short, all of it counts. */
     private static final long FIRST_KEEP_MILLIS = Duration.ofSeconds(5).toMillis();
+    /** So many versions that no longer serve keep their past, since they may return. */
+    private static final int FORMER_VERSIONS = 20;
 
     private final ModelName model;
     private final Watches watches;
@@ -44,6 +46,8 @@ final class ModelWatch {
     private final Set<Metric> degraded = ConcurrentHashMap.newKeySet();
     private final Set<VersionId> unkept = new HashSet<>();
     private Set<VersionId> versions = Set.of();
+    /** The version that had most users at the last check. */
+    private Optional<VersionId> main = Optional.empty();
     private long keptAt;
     private long keepAfter = FIRST_KEEP_MILLIS;
 
@@ -72,6 +76,7 @@ final class ModelWatch {
                 share(terms.accuracySlo().map(BigDecimal.ONE::subtract)), terms.labelWindowMillis().orElse(0L));
         versions.stream().filter(version -> of(version).with(watch -> watch.check(allowed, now))).forEach(unkept::add);
         VersionId version = Alarm.watched(target.stable(), target.canary()).orElseThrow();
+        main = Optional.of(version);
         Set<Metric> before = Set.copyOf(degraded);
         List<ReportAlarm> news = of(version).with(watch -> news(target, version, watch, known));
         if (!before.equals(degraded)) {
@@ -116,13 +121,25 @@ final class ModelWatch {
 
     private void follow(Set<VersionId> served) {
         if (!served.equals(versions)) {
-            watches.follow(model, served, version -> files.read(model, version));
-            versions.stream().filter(version -> !served.contains(version))
-                    .forEach(version -> files.delete(model, version));
-            unkept.retainAll(served);
+            keep();
+            watches.follow(model, served, this::begin);
+            files.prune(model, served, served.isEmpty() ? 0 : FORMER_VERSIONS);
+            served.stream().filter(version -> !versions.contains(version)).forEach(unkept::add);
+            keep();
             versions = served;
             keepAfter = FIRST_KEEP_MILLIS;
         }
+    }
+
+    /** After a restart a stored watch goes on as it was. Any other succeeds that of the version which had the users. */
+    private VersionWatch begin(VersionId version) {
+        Optional<VersionWatch> stored = files.read(model, version);
+        VersionWatch watch = stored.orElseGet(VersionWatch::new);
+        if (main.isPresent() || stored.isEmpty()) {
+            watch.succeed(main.flatMap(before -> files.read(model, before)).or(() -> files.latest(model))
+                    .orElseGet(VersionWatch::new));
+        }
+        return watch;
     }
 
     /** Stores what has changed. */

@@ -10,8 +10,14 @@ import io.althing.registry.VersionId;
 import io.althing.telemetry.WatchedVersion;
 import io.althing.watch.VersionWatch;
 import java.io.IOException;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,14 +33,23 @@ final class WatchFiles {
         this.directory = directory;
     }
 
-    VersionWatch read(ModelName model, VersionId version) {
-        Path file = file(model, version);
+    Optional<VersionWatch> read(ModelName model, VersionId version) {
+        return read(model, file(model, version));
+    }
+
+    /** The watch of the model that was stored last. */
+    Optional<VersionWatch> latest(ModelName model) {
+        return newestFirst(model).findFirst().flatMap(file -> read(model, file));
+    }
+
+    private static Optional<VersionWatch> read(ModelName model, Path file) {
         try {
-            return Files.exists(file) ? JSON.readValue(file.toFile(), VersionWatch.class) : new VersionWatch();
+            return Files.exists(file)
+                    ? Optional.ofNullable(JSON.readValue(file.toFile(), VersionWatch.class))
+                    : Optional.empty();
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, so the watch of {} {} learns its past anew: {}", file, model, version,
-                    e.getMessage());
-            return new VersionWatch();
+            LOG.warn("{} cannot be read, so a watch of {} learns its past anew: {}", file, model, e.getMessage());
+            return Optional.empty();
         }
     }
 
@@ -47,16 +62,32 @@ final class WatchFiles {
         }
     }
 
-    void delete(ModelName model, VersionId version) {
-        try {
-            Files.deleteIfExists(file(model, version));
-        } catch (IOException e) {
-            LOG.warn("the watch of {} {} cannot be deleted: {}", model, version, e.toString());
+    /** Deletes the model's files, except those of the served versions and so many of the latest others. */
+    void prune(ModelName model, Set<VersionId> served, int others) {
+        List<Path> needed = served.stream().map(version -> file(model, version)).toList();
+        for (Path file : newestFirst(model).filter(each -> !needed.contains(each)).skip(others).toList()) {
+            try {
+                Files.deleteIfExists(file);
+            } catch (IOException e) {
+                LOG.warn("an old watch of {} cannot be deleted: {}", model, e.toString());
+            }
         }
+    }
+
+    private Stream<Path> newestFirst(ModelName model) {
+        String prefix = prefix(model);
+        return Stream
+                .ofNullable(
+                        directory.toFile().listFiles((_, name) -> name.startsWith(prefix) && name.endsWith(".json")))
+                .flatMap(Stream::of).sorted(Comparator.comparingLong(File::lastModified).reversed()).map(File::toPath);
+    }
+
+    private static String prefix(ModelName model) {
+        return Sha256.of(model.value()).value() + "-";
     }
 
     /** Names may be long, and may differ in letter case alone. */
     private Path file(ModelName model, VersionId version) {
-        return directory.resolve(Sha256.of(model + "/" + version).value() + ".json");
+        return directory.resolve(prefix(model) + Sha256.of(version.value()).value() + ".json");
     }
 }

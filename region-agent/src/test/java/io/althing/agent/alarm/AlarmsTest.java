@@ -16,6 +16,7 @@ import io.althing.registry.rules.RegionView;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.FeedbackSink.Fate;
 import io.althing.serving.gateway.RequestOutcome;
+import io.althing.serving.oip.RequestMetrics;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit;
 import io.althing.telemetry.FeedbackJoin;
@@ -75,7 +76,7 @@ class AlarmsTest {
     private void labelled(int count, String label) {
         for (int each = 0; each < count; each++) {
             now += 10;
-            label(ask(V1), label);
+            label(ask(town.target(EU).stable().orElseThrow()), label);
         }
         now += 5_000;
         check();
@@ -127,6 +128,82 @@ class AlarmsTest {
 
         assertThat(degraded()).isZero();
         assertThat(Alarm.open(town.state())).isEmpty();
+    }
+
+    @Test
+    void an_acceptance_does_not_outlast_the_trouble() {
+        labelled(200, "7");
+        labelled(50, "8");
+        town.does(Town.OPERATOR, new AcceptAlarms(DIGITS, List.of(), Optional.empty(), "the label job is broken"));
+        check();
+        labelled(2_000, "8");
+        agent.alarms.keep();
+        restart();
+        labelled(60, "7");
+        assertThat(degraded()).isZero();
+
+        labelled(30, "8");
+        assertThat(Alarm.open(town.state())).hasSize(1);
+    }
+
+    @Test
+    void a_version_that_is_wrong_from_its_first_label_falls_from_its_predecessors_past() {
+        labelled(200, "7");
+        town.live(Town.V2);
+        check();
+        labelled(30, "8");
+        assertThat(Alarm.open(town.state())).extracting(Alarm::version).containsExactly(Town.V2);
+    }
+
+    @Test
+    void the_predecessor_counts_even_if_it_left_while_the_agent_was_down() {
+        labelled(200, "7");
+        town.live(Town.V2);
+        restart();
+        labelled(30, "8");
+        assertThat(Alarm.open(town.state())).extracting(Alarm::version).containsExactly(Town.V2);
+    }
+
+    @Test
+    void the_target_of_a_rollback_has_its_own_past_and_not_its_old_alarm() {
+        labelled(800, "7");
+        labelled(30, "8");
+        String byItsOwnPast = Alarm.open(town.state()).getFirst().basis();
+        town.live(Town.V2);
+        check();
+        restart();
+        town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
+        check();
+        assertThat(degraded()).isZero();
+
+        labelled(30, "8");
+        assertThat(Alarm.open(town.state())).extracting(Alarm::basis).containsExactly(byItsOwnPast);
+    }
+
+    @Test
+    void overload_is_an_error_and_a_callers_mistake_is_none() {
+        for (int slice = 0; slice < 20; slice++) {
+            labelled(20, "7");
+        }
+        unanswered(true);
+        assertThat(Alarm.open(town.state())).isEmpty();
+        unanswered(false);
+        assertThat(Alarm.open(town.state())).extracting(Alarm::metric).containsExactly(Alarm.Metric.ERRORS);
+    }
+
+    /** Five minutes in which no request counts for a rollout. */
+    private void unanswered(boolean refused) {
+        for (int second = 0; second < 300; second++) {
+            for (int each = 0; each < 5; each++) {
+                String id = "r" + requests++;
+                agent.watches.arm(new ArmKey(DIGITS, V1, Optional.empty(), Optional.of(Arm.STABLE)))
+                        .answered(new RequestOutcome(id, id, TrafficSplit.Cause.BUCKET, false, 1_000_000,
+                                Optional.empty(), Optional.empty(), Optional.empty(), RequestMetrics.NONE,
+                                new RequestOutcome.Part(false, 0, Optional.empty(), refused, false)));
+            }
+            now += 1_000;
+            check();
+        }
     }
 
     @Test
