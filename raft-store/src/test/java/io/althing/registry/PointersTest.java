@@ -50,6 +50,18 @@ class PointersTest {
     }
 
     @Test
+    void production_gives_the_target_although_a_version_between_had_that_stage() {
+        town.live(V2);
+        town.live(V3);
+        List.of(V1, V2, V3).forEach(version -> declare(version, DeclaredStage.PRODUCTION));
+
+        town.does(OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.of(V1), List.of(), "harm"));
+
+        assertThat(List.of(stage(V1), stage(V2), stage(V3))).containsExactly(DeclaredStage.PRODUCTION,
+                DeclaredStage.ARCHIVED, DeclaredStage.ARCHIVED);
+    }
+
+    @Test
     void the_target_is_that_of_the_regions_which_had_the_version() {
         town.promote(town.rollout(V2, Town.AP), Town.AP);
         town.promote(town.rollout(V3, Town.AP), Town.AP);

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 public final class Pointers {
     /** An audit entry has room for so many aliases with the longest names, beside a rollback. */
     private static final int MOST_MOVED = 32;
+    private static final int MOST_ARCHIVED = 16;
     private static final int MOST_READ = 1000;
     private static final int HALF = 5000;
 
@@ -99,17 +100,22 @@ public final class Pointers {
                         .orElseGet(() -> new Event.AliasDeleted(model, alias.name())));
     }
 
-    /** The version is archived. If it was the one that Production gave, its heir gets that stage. */
+    /** The version is archived. If it was the one that Production gave, its heir gets that stage, and those that would hide the heir are archived too. */
     private static Optional<Event> stage(RegistryState state, ModelName model, VersionId version,
             Optional<VersionId> heir) {
-        boolean inProduction = state
+        List<VersionId> highestFirst = state
                 .range(Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(model, DeclaredStage.PRODUCTION),
-                        Optional.empty(), 1)
-                .stream().anyMatch(highest -> highest.value().version().equals(version));
-        return heir.filter(_ -> inProduction)
-                .<Event>map(to -> new Event.StageDeclared(model, to, DeclaredStage.PRODUCTION, List.of(version)))
+                        Optional.empty(), MOST_ARCHIVED)
+                .stream().map(row -> row.value().version()).toList();
+        return heir.filter(_ -> highestFirst.indexOf(version) == 0)
+                .<Event>map(to -> new Event.StageDeclared(model, to, DeclaredStage.PRODUCTION, highestFirst.stream()
+                        .filter(other -> other.equals(version) || number(state, model, other) > number(state, model, to)).toList()))
                 .or(() -> state.get(Table.VERSION_DETAILS, Table.key(model, version))
                         .filter(details -> details.stage().inUse())
                         .map(_ -> new Event.StageDeclared(model, version, DeclaredStage.ARCHIVED, List.of())));
+    }
+
+    private static long number(RegistryState state, ModelName model, VersionId version) {
+        return state.get(Table.VERSION_DETAILS, Table.key(model, version)).map(VersionDetails::number).orElse(0L);
     }
 }
