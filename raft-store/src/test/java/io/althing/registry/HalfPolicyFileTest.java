@@ -24,11 +24,15 @@ class HalfPolicyFileTest {
     }
 
     private static RegionPolicy file(int forAll, int forCredit) {
+        return file(forAll, forCredit, "credit");
+    }
+
+    private static RegionPolicy file(int forAll, int forCredit, String model) {
         RegionPolicy p = approvals(forCredit);
         return approvals(forAll).with(List.of(new RegionPolicy(p.region(), p.owner(), p.strategy(), p.steps(),
                 p.analysis(), p.gates(), p.rollback(), p.partition(), p.accepts(), Optional.empty(), List.of(),
                 Optional.empty(), Optional.empty(), List.of(),
-                new RegionPolicy.Selector(List.of("credit"), List.of()), List.of())));
+                new RegionPolicy.Selector(List.of(model), List.of()), List.of())));
     }
 
     private boolean takes(String text, RegionPolicy policy) {
@@ -51,6 +55,13 @@ class HalfPolicyFileTest {
     void fewer_approvals_that_are_written_down_count() {
         assertThat(takes(ALL + RISKY + "  profile: standard\n", file(0, 1))).isTrue();
         assertThat(takes(ALL + RISKY + "  gates: {approvals: {count: 0}}\n", file(0, 0))).isTrue();
+    }
+
+    @Test
+    void a_selector_may_name_other_models_but_not_break_off() {
+        assertThat(takes(ALL + "---\nspec:\n" + TWO + "  selector:\n    models:\n      - cre", file(0, 2, "cre")))
+                .isFalse();
+        assertThat(takes(ALL + RISKY.replace("credit", "loans") + TWO, file(0, 2, "loans"))).isTrue();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.althing.registry.rules;
 import io.althing.registry.Blob;
 import io.althing.registry.RegionPolicy;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +22,8 @@ final class CutPolicyFile {
     private static final Pattern COMMENT = Pattern.compile("(?m)(?:^|\\s)#.*$");
     private static final Pattern PROFILE = field("profile");
     private static final Pattern COUNT = field("count");
+    private static final Pattern TAGS = field("tags");
+    private static final Pattern LIST_ITEM_LAST = Pattern.compile("(?m)^ *- [^:\\n]*+\\s*+\\z");
     private static final Pattern ROLE = field("role");
 
     private CutPolicyFile() {}
@@ -36,17 +39,28 @@ final class CutPolicyFile {
                 .anyMatch(old -> documents(now).anyMatch(one -> ModelPolicies.laxer(one.gates(), old.gates())));
         boolean lowered = documents(before).anyMatch(old -> documents(now).anyMatch(
                 one -> one.selector().equals(old.selector()) && ModelPolicies.laxer(one.gates(), old.gates())));
-        return dropped || (lowered && lostField(withoutComments(beforeFile), text));
+        String old = withoutComments(beforeFile);
+        boolean shorter = now.forModels().size() < before.forModels().size() || LIST_ITEM_LAST.matcher(text).find()
+                || lost(old, text, TAGS);
+        // a profile does not matter beside a count
+        return (dropped && shorter) || (lowered && (lost(old, text, ROLE)
+                || (!COUNT.matcher(lastDocument(text)).find()
+                        && (lost(old, text, COUNT) || lost(old, text, PROFILE)))));
     }
 
-    /** Only the last document can be cut. Its profile does not matter if it states its count. */
-    private static boolean lostField(String before, String now) {
-        String[] old = SEPARATOR.split(before, -1);
-        String[] present = SEPARATOR.split(now.stripTrailing().replaceFirst("---\\z", ""), -1);
-        String last = present[present.length - 1];
-        String was = old[Math.min(old.length, present.length) - 1];
-        return (COUNT.matcher(last).find() ? Stream.of(ROLE) : Stream.of(PROFILE, COUNT, ROLE))
-                .anyMatch(field -> field.matcher(was).find() && !field.matcher(last).find());
+    /** Whether the last document, which alone can be cut, had the field before. */
+    private static boolean lost(String before, String now, Pattern field) {
+        List<String> old = split(before);
+        return field.matcher(old.get(Math.min(old.size(), split(now).size()) - 1)).find()
+                && !field.matcher(lastDocument(now)).find();
+    }
+
+    private static String lastDocument(String text) {
+        return split(text).getLast();
+    }
+
+    private static List<String> split(String text) {
+        return List.of(SEPARATOR.split(text.stripTrailing().replaceFirst("---\\z", ""), -1));
     }
 
     private static Pattern field(String name) {

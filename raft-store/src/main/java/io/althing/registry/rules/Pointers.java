@@ -109,7 +109,9 @@ public final class Pointers {
                 .stream().map(row -> row.value().version()).toList();
         return heir.filter(_ -> highestFirst.indexOf(version) == 0)
                 .<Event>map(to -> new Event.StageDeclared(model, to, DeclaredStage.PRODUCTION, highestFirst.stream()
-                        .filter(other -> other.equals(version) || number(state, model, other) > number(state, model, to)).toList()))
+                        .filter(other -> other.equals(version)
+                                || number(state, model, other) > number(state, model, to))
+                        .toList()))
                 .or(() -> state.get(Table.VERSION_DETAILS, Table.key(model, version))
                         .filter(details -> details.stage().inUse())
                         .map(_ -> new Event.StageDeclared(model, version, DeclaredStage.ARCHIVED, List.of())));
