@@ -332,7 +332,8 @@ final class RolloutAnalysis {
                 signals, signalsDue, result(true),
                 lasted, time.stepLasted(), time.watchedEarlier(), time.unseen(), hindrances.visitors(),
                 ofStep.filter(hindrances::bypassed).isPresent(), hindrances.health(),
-                waiting.state(troubles.keySet(), Signals.doubted(differences()), doubt.isPresent(), time));
+                waiting.state(troubles.keySet(), Signals.doubted(differences()),
+                        doubt.isPresent() && Signals.doubt(differences()).isPresent(), time));
     }
 
     /** @param extended whether there is more time than the policy's {@code maxDuration} */

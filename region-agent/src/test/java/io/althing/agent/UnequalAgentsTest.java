@@ -105,7 +105,8 @@ class UnequalAgentsTest {
 
     private void doubts(Station agent) {
         world.until("it has doubts", () -> agent.status().analyses().stream()
-                .anyMatch(analysis -> analysis.state().result() == AnalysisState.AnalysisResult.DOUBTFUL));
+                .anyMatch(analysis -> analysis.state().result() == AnalysisState.AnalysisResult.DOUBTFUL
+                        && analysis.state().waiting().doubtful()));
     }
 
     @Test

@@ -111,7 +111,7 @@ final class AnalysisPlan {
                 && (letGo(part) || (promotes(part.policy()) && stuck(part, state)));
         return switch (state.result()) {
             case ROLLBACK, INVALID, PARTIAL -> true;
-            case DOUBTFUL, INCONCLUSIVE -> state.early() == AnalysisState.AnalysisResult.DOUBTFUL && !waived;
+            case DOUBTFUL, INCONCLUSIVE -> state.looksWorse() && !waived;
             case NONE, PROMOTE, CONTINUE, NO_DATA -> false;
         };
     }
@@ -165,7 +165,7 @@ final class AnalysisPlan {
         // under `promote` the finding passes the step for all agents
         boolean mayDoubt = !promotes(part.policy()) || now.team().noneHoldsUp(part.rollout().id());
         boolean speaks = now.team().mayPass(part.rollout().id())
-                || (state.early() == AnalysisState.AnalysisResult.DOUBTFUL && mayDoubt)
+                || (state.looksWorse() && mayDoubt)
                 || (lacks && (now.team().leads() || RollCallPlan.holdsUp(part, state)));
         boolean waits = (!noData && ((silent && !lacks) || state.idle()))
                 || state.health() == AnalysisState.Health.SUSPECTED

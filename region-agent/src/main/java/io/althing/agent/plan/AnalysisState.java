@@ -62,6 +62,11 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         return visitors == Visitors.NONE && stepCanary + stepStable == 0;
     }
 
+    /** Whether a metric that looks worse than allowed holds the step. One without values holds this agent alone: another may have them. */
+    boolean looksWorse() {
+        return early == AnalysisResult.DOUBTFUL && waiting.doubtful();
+    }
+
     /** {@link #stepLasted}, with the time for which the step has waited for the first user of a version. */
     public Duration stepAge() {
         return stepLasted.plus(waiting.forUsers());
@@ -131,7 +136,7 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
         NONE, ROLLBACK, PROMOTE, CONTINUE, INCONCLUSIVE, INVALID, NO_DATA,
         /** No harm in what could be had, which was not all: nothing goes forward by it. */
         PARTIAL,
-        /** A metric is worse than allowed all over its interval, and the evidence does not suffice yet: nothing goes forward. */
+        /** A metric is worse than allowed all over its interval, and the evidence does not suffice yet, or it has no values: nothing goes forward. */
         DOUBTFUL;
 
         /** Whether a step may pass by it. */
