@@ -51,7 +51,9 @@ class DoubtingStandbyVoteTest extends UsersStory {
 
     @Test
     void the_region_has_promoted_the_version() throws IOException {
-        policy(SHORT, BRISK, ERRORS, "monitoring: {duration: 3s}");
+        // failures beyond the margin would keep the monitoring from ending
+        policy(SHORT, BRISK, "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.4}}",
+                "monitoring: {duration: 3s}");
         Station standby = standby();
         RolloutId id = monitored();
         standby.users().failing = 0.3;

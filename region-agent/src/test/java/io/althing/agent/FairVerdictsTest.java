@@ -354,8 +354,8 @@ class FairVerdictsTest {
         users.step(0, 2_500);
 
         AnalysisState without = decided(users, 8, users::ask);
-        assertThat(without.result()).isEqualTo(AnalysisResult.CONTINUE);
-        assertThat(without.words()).contains("value (0 for all users of both versions");
+        assertThat(without.result()).isEqualTo(AnalysisResult.DOUBTFUL);
+        assertThat(without.words()).contains("value has no values yet", "value (0 for all users of both versions");
         assertThat(decided(users, 30, user -> users.value(users.ask(user), 10)).result())
                 .isEqualTo(AnalysisResult.PROMOTE);
     }

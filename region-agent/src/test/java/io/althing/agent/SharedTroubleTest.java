@@ -97,6 +97,11 @@ class SharedTroubleTest {
         var users = new JudgedUsers(QUARTER,
                 "{name: value, kind: rate, bad: increase, promoteWithin: {absolute: 0.02}, labelWindow: 1m}");
         users.step(0, 2_500);
+        // without any value the step would wait for that reason alone
+        for (int user = 0; user < 40; user++) {
+            users.value(users.ask("early-" + user), 0);
+        }
+        users.check();
         for (int check = 0; check < 6; check++) {
             for (int user = 0; user < 400; user++) {
                 users.fail("failed-" + check + "-" + user, 5);
