@@ -141,7 +141,7 @@ final class RestoreOptions {
                         The new node.json and agent.json files have default settings: add yours again, such as webhooks.
 
                         Next:
-                          1. Stop every old node for good. Leave the agents running.
+                          1. Unless this is a rehearsal, stop every old node for good. Leave the agents running.
                           2. Copy each of %1$s/machines/ to its machine, whole, and start there: althing node --config node.json
                           3. %3$s: althing agent --config agent.json
                              Keep each old agent's data until a new node has its journal (docs/BACKUP.md): it may hold rollbacks.
