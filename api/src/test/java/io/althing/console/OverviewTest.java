@@ -135,7 +135,7 @@ class OverviewTest extends OverviewSetUp {
         assertThat(needs()).singleElement().asString().startsWith("eu-west serves digits v2, which is quarantined");
 
         town.does(Town.OPERATOR, new Command.RequestRollout(new RolloutId("01JAAAAAAAAAAAAAAAAAAAAZZZ"), Town.DIGITS,
-                Town.V2, List.of(), "it was not the model"));
+                Town.V2, List.of(), "it was not the model").evenIfQuarantined());
         assertThat(needs()).as("while a new request waits for approval")
                 .anyMatch(need -> need.startsWith("eu-west serves digits v2, which is quarantined"));
     }

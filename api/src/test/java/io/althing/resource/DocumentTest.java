@@ -17,6 +17,8 @@ class DocumentTest {
             assertThat(schemas.containsKey(name)).as("the document has the shape " + name).isTrue();
             JsonObject described = schemas.getJsonObject(name).copy();
             described.remove("description");
+            described.getJsonObject("properties", new JsonObject())
+                    .forEach(field -> ((JsonObject) field.getValue()).remove("description"));
             assertThat(described).as(name).isEqualTo(expected);
         });
     }

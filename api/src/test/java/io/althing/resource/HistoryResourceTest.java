@@ -78,7 +78,7 @@ class HistoryResourceTest {
 
     private String rollout(String version, String reason) {
         Reply asked = region.as(Town.OPERATOR).post("/v1/rollouts", new JsonObject().put("model", "digits")
-                .put("version", version).put("reason", reason).encode());
+                .put("version", version).put("reason", reason).put("despiteQuarantine", !reason.isBlank()).encode());
         assertThat(asked.status()).as(asked.body()).isEqualTo(201);
         String id = asked.json().getString("id");
         if (asked.json().getString("state").equals("awaiting-approval")) {
