@@ -177,8 +177,9 @@ final class ModelCommands {
         cluster.print(stopped,
                 (json, out) -> out.println(model + " is no longer served in " + Views.join(json.path("regions"))
                         + "; audit entry " + Views.text(json, "auditIndex")));
-        cluster.toPerson().println("A stop quarantines nothing, so aliases, stages and latest still give the version. If it is harmful: althing rollback "
-                + model + " VERSION --reason TEXT");
+        cluster.toPerson().println(
+                "A stop quarantines nothing, so aliases, stages and latest still give the version. If it is harmful: althing rollback "
+                        + model + " VERSION --reason TEXT");
         var news = new RollbackNews(client, model.value());
         stopped.path("segments")
                 .forEach(segment -> cluster.toPerson().println("the segment " + segment.asText() + " is stopped too"));

@@ -69,6 +69,19 @@ class ProbationTest extends UsersStory {
     }
 
     @Test
+    void a_later_request_that_reached_nobody_takes_no_vote_away() {
+        RolloutId id = succeeds(AT_ONCE);
+        world.abort(world.rollout(World.V3));
+        world.passes(2_000);
+        users.regulars = 100;
+        users.failing = 0.4;
+
+        allGoBack();
+
+        world.until("recovered", () -> world.state(id) == Rollout.State.RECOVERED);
+    }
+
+    @Test
     void regions_whose_canary_was_well_follow_while_the_rollout_runs() {
         policy("canary: {steps: [{setWeight: 50}, {pause: {duration: 2s}}, {setWeight: 100}]}", BRISK, ERRORS,
                 "monitoring: {holdback: 0, duration: 10m}");

@@ -31,7 +31,7 @@ final class Probations {
     }
 
     /**
-     * What takes an ended rollout up again, so that the regions vote on the verdict of a probation. Empty once the model has a later rollout: then it
+     * What takes an ended rollout up again, so that the regions vote on the verdict of a probation. Empty once a later rollout is open or has reached users: then it
      * is a {@link LateVerdict}. The verdict may come after the probation's end, from a region that was cut off.
      */
     static Optional<Event> reopening(RegistryState state, Command.OpenRollbackVote verdict, RolloutSteps.Place place) {
@@ -42,7 +42,9 @@ final class Probations {
                         .isPresent();
         boolean succeeded = rollout.state() == Rollout.State.SUCCEEDED
                 || rollout.state() == Rollout.State.SUCCEEDED_PARTLY;
-        return failed && succeeded && !Succession.isBeside(state, rollout)
+        boolean overtaken = Rollbacks.latest(state, rollout.model()).filter(latest -> !latest.id().equals(rollout.id()))
+                .filter(latest -> !latest.state().ended() || Rollbacks.reachedUsers(state, latest)).isPresent();
+        return failed && succeeded && !overtaken
                 && Succession.beside(state, rollout.model()).isEmpty()
                         ? Optional.of(new Event.RolloutMoved(rollout.id(), Rollout.State.MONITORING,
                                 rollout.version() + " failed its probation in " + verdict.region()))

@@ -352,7 +352,7 @@ final class Rollbacks {
     }
 
     /** Whether a region was to answer users with the version, and did not find it invalid before that. Copies of requests reach nobody. */
-    private static boolean reachedUsers(RegistryState state, Rollout rollout) {
+    static boolean reachedUsers(RegistryState state, Rollout rollout) {
         return parts(state, rollout).stream().filter(p -> !p.findings().contains(Finding.INVALID))
                 .anyMatch(p -> ModelPolicies.of(state, rollout, p).steps().stream().limit(p.step() + 1L)
                         .anyMatch(s -> s.basisPoints() > 0 && !(s instanceof RegionPolicy.Step.Mirror)));

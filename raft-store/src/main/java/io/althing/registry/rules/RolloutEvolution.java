@@ -66,6 +66,11 @@ final class RolloutEvolution {
                     .filter(r -> FeatureLevel.agreed(draft) >= FeatureLevel.RULES)
                     .ifPresent(r -> starts(draft, r, at));
         }
+        // one that a failed probation takes up again is the latest once more
+        draft.get(Table.ROLLOUTS, event.rollout().value())
+                .filter(r -> r.state().ended() && event.state() == Rollout.State.MONITORING)
+                .ifPresent(
+                        r -> draft.put(Table.LATEST_ROLLOUTS, r.model().value(), new ActiveRollout(r.model(), r.id())));
         draft.update(Table.ROLLOUTS, event.rollout().value(), r -> r.in(event.state(), event.why(), at.index()));
         Deadlines.end(draft, Deadline.Kind.CONFIRMATION, event.rollout().value());
         if (event.state().active()) {
