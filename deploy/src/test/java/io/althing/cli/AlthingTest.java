@@ -304,7 +304,7 @@ class AlthingTest extends AlthingSetUp {
         eu.answer("POST /v1/models/digits/rollback", 200, "{\"regions\":[\"us-east\"],\"auditIndex\":7}");
         // else the second region would come first whenever it shows its quorum sooner
         eu.answer("GET /v1/models", 503, "{\"title\":\"No quorum\",\"type\":\"x/no-quorum\"}");
-        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.OK);
+        assertThat(run("rollback", "digits", "--reason", "wrong")).isEqualTo(ExitCode.UNCONFIRMED);
         var keys = Stream.concat(us.asked.stream(), eu.asked.stream()).filter(asked -> asked.line().startsWith("POST"))
                 .map(FakeRegion.Asked::key).toList();
         assertThat(keys).hasSize(2).containsOnly(keys.getFirst());

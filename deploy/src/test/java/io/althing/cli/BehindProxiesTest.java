@@ -66,7 +66,7 @@ class BehindProxiesTest {
                 .answer(VERSION, status, body);
         eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}").answer("POST /v1/models", 201, "{}");
 
-        assertThat(run("rollback", "digits", "--reason=wrong answers")).as(said.toString()).isZero();
+        assertThat(run("rollback", "digits", "--reason=wrong answers")).as(said.toString()).isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(us.asked).noneMatch(asked -> asked.line().equals(rollback));
         assertThat(run("model", "create", "digits")).isZero();
 
@@ -81,7 +81,7 @@ class BehindProxiesTest {
         eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}");
 
         assertThat(run("rollback", "digits", "--reason=wrong", "--via=us-east")).isEqualTo(ExitCode.UNREACHABLE);
-        assertThat(run("rollback", "digits", "--reason=wrong")).isZero();
+        assertThat(run("rollback", "digits", "--reason=wrong")).isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(eu.asked).anyMatch(asked -> asked.line().equals(rollback));
     }
 
@@ -332,7 +332,7 @@ class BehindProxiesTest {
         eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}");
 
         assertThat(run("rollback", "digits", "--reason=wrong", "--via=us-east")).isEqualTo(ExitCode.UNREACHABLE);
-        assertThat(run("rollback", "digits", "--reason=wrong")).isZero();
+        assertThat(run("rollback", "digits", "--reason=wrong")).isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(eu.asked).anyMatch(asked -> asked.line().equals(rollback));
     }
 

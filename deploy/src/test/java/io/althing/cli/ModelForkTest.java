@@ -70,7 +70,7 @@ class ModelForkTest extends PolicyCommandsSetUp {
     @Test
     void another_model_is_left_alone() throws IOException {
         us.answer("GET " + NEW, 200, "{}").answer("GET " + NEW + "/tags", 200, "{\"items\": []}")
-                .answer("GET " + NEW + "/versions", 200, "{\"items\": [{}]}");
+                .answer("GET " + NEW + "/versions?pageSize=1", 200, "{\"items\": [{}]}");
 
         assertThat(forkUnder("{models: ['digits*']}")).isEqualTo(ExitCode.REFUSED);
         assertThat(err.toString()).contains("is no fork of digits");

@@ -329,7 +329,7 @@ class ReadsInTroubleTest {
         us.answer(read, status, "<html>").answer(rollback, status, "<html>").answer(REGIONS, status, "<html>");
         eu.answer(read, 200, "{}").answer(rollback, 200, "{}");
 
-        assertThat(run("rollback", "digits", "--reason=wrong answers")).isZero();
+        assertThat(run("rollback", "digits", "--reason=wrong answers")).isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(us.asked).noneMatch(asked -> asked.line().equals(rollback));
         assertThat(run("region", "list")).isZero();
     }
