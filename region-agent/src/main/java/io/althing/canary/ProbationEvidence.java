@@ -6,8 +6,10 @@ import io.althing.registry.evidence.LogWealth;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -20,7 +22,7 @@ import java.util.Set;
  * <p>The user of a pair against the version counts no more, so a few who return often decide nothing.
  */
 public final class ProbationEvidence {
-    /** After a pair against the version, so that one moment's trouble is one pair. */
+    /** From one draw to the next while the first is open or against the version, so that one moment's trouble is one pair. */
     public static final Duration REST = Duration.ofSeconds(1);
     /** So many users are drawn after a failure. */
     public static final int DRAWS = 30;
@@ -43,7 +45,7 @@ public final class ProbationEvidence {
         RESCUED,
         /** Both failed. */
         LOST,
-        /** It says nothing of a version: the caller's mistake, too much load, a restart. */
+        /** It says nothing of a version: the caller's mistake, too much load for either, a restart. */
         NONE
     }
 
@@ -80,7 +82,8 @@ public final class ProbationEvidence {
     private final Set<Long> round = new HashSet<>();
     private long earlier;
     private Optional<Long> restsSince = Optional.empty();
-    private boolean drawn;
+    /** The drawn users in their order, which is that of the bets: failures may be quicker than answers. */
+    private final SequencedMap<Long, Optional<Result>> open = new LinkedHashMap<>();
 
     /** Without any evidence yet. */
     public ProbationEvidence(Boundary margin) {
@@ -97,7 +100,7 @@ public final class ProbationEvidence {
 
     /** Whether {@link #begins} may draw somebody now. */
     public boolean draws() {
-        return !drawn && !round.isEmpty() && round.size() <= DRAWS;
+        return !round.isEmpty() && round.size() <= DRAWS;
     }
 
     /**
@@ -107,26 +110,34 @@ public final class ProbationEvidence {
      * @return whether both versions are to be asked; then {@link #ends} must follow
      */
     public boolean begins(long user, long nanos) {
-        if (!draws() || spent.contains(user)
+        if (!draws() || spent.contains(user) || open.containsKey(user)
                 || restsSince.filter(since -> nanos - since < REST.toNanos()).isPresent() || !round.add(user)) {
             return false;
         }
-        drawn = true;
+        open.put(user, Optional.empty());
+        restsSince = Optional.of(nanos);
         return true;
     }
 
     /** @param wasDrawn what {@link #begins} said of the request */
-    public void ends(long user, boolean wasDrawn, Result result, long nanos) {
+    public void ends(long user, boolean wasDrawn, Result result) {
         if (result == Result.RESCUED && !spent.contains(user)) {
             round.clear();
             round.add(user);
         }
-        if (wasDrawn) {
-            drawn = false;
-            switch (result) {
+        if (!wasDrawn) {
+            return;
+        }
+        if (result != Result.RESCUED && open.lastEntry().getKey() == user) {
+            restsSince = Optional.empty();
+        }
+        open.put(user, Optional.of(result));
+        while (!open.isEmpty() && open.firstEntry().getValue().isPresent()) {
+            var first = open.pollFirstEntry();
+            switch (first.getValue().orElseThrow()) {
                 case ANSWERED -> bet(NEITHER);
                 case ANSWERED_ALONE -> bet(FOR);
-                case RESCUED -> against(user, nanos);
+                case RESCUED -> against(first.getKey());
                 case LOST -> bet(BOTH);
                 case NONE -> {
                 }
@@ -134,12 +145,16 @@ public final class ProbationEvidence {
         }
     }
 
-    private void against(long user, long nanos) {
+    /** Whether a drawn request has no result yet. */
+    public boolean waits() {
+        return !open.isEmpty();
+    }
+
+    private void against(long user) {
         if (spent.size() >= MOST_KEPT) {
             spent.clear();
         }
         spent.add(user);
-        restsSince = Optional.of(nanos);
         bet(AGAINST);
     }
 

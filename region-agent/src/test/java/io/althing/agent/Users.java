@@ -100,7 +100,7 @@ final class Users {
         router.probation.filter(own -> own.version().equals(version) && !copied && !away)
                 .map(own -> own.begins(user, nanos.getAsLong()))
                 .ifPresent(request -> request.ends(
-                        failed ? (lost ? Result.LOST : Result.RESCUED) : answered(request.drawn()), nanos.getAsLong()));
+                        failed ? (lost ? Result.LOST : Result.RESCUED) : answered(request.drawn())));
         Arm arm = copied ? Arm.CANARY : choice.arm();
         prometheus.filter(server -> failed).ifPresent(server -> server.failed(arm));
         prometheus.filter(server -> !away).ifPresent(server -> server.answered(arm, nanos.getAsLong()));

@@ -46,7 +46,7 @@ class ProbationEvidenceTest {
             nanos += apart;
             boolean drawn = evidence.begins(user, nanos);
             Result outcome = result.apply(user);
-            evidence.ends(user, drawn, outcome, nanos);
+            evidence.ends(user, drawn, outcome);
             if (drawn && outcome == Result.RESCUED && evidence.wealth().mixture().atLeast(ONE_IN_100)) {
                 return true;
             }
@@ -86,15 +86,31 @@ class ProbationEvidenceTest {
     void a_failure_draws_one_request_each_of_the_next_other_users_and_one_at_a_time() {
         var evidence = new ProbationEvidence(MARGIN);
         assertThat(evidence.begins(0, nanos)).isFalse();
-        evidence.ends(0, false, Result.RESCUED, nanos);
+        evidence.ends(0, false, Result.RESCUED);
         assertThat(evidence.begins(0, nanos)).isFalse();
         assertThat(evidence.begins(1, nanos)).isTrue();
         assertThat(evidence.begins(2, nanos)).isFalse();
-        evidence.ends(1, true, Result.ANSWERED, nanos);
+        evidence.ends(1, true, Result.ANSWERED);
         assertThat(evidence.begins(1, nanos)).isFalse();
 
         proves(evidence, 100, random::nextLong, _ -> Result.ANSWERED);
         assertThat(evidence.pairs().pairs()).isEqualTo("0".repeat(ProbationEvidence.DRAWS));
+    }
+
+    @Test
+    void a_request_that_hangs_holds_up_the_next_draw_for_a_second_and_pairs_count_in_the_order_of_their_draws() {
+        var evidence = new ProbationEvidence(MARGIN);
+        long rest = ProbationEvidence.REST.toNanos();
+        evidence.ends(0, false, Result.RESCUED);
+        assertThat(evidence.begins(1, 0)).isTrue();
+        assertThat(evidence.begins(2, rest - 1)).isFalse();
+        assertThat(evidence.begins(2, rest)).isTrue();
+
+        evidence.ends(2, true, Result.RESCUED);
+        assertThat(evidence.pairs().pairs()).isEmpty();
+        assertThat(evidence.begins(1, 2 * rest)).isFalse();
+        evidence.ends(1, true, Result.ANSWERED);
+        assertThat(evidence.pairs().pairs()).isEqualTo("0+");
     }
 
     @ParameterizedTest
@@ -125,7 +141,7 @@ class ProbationEvidenceTest {
     @Test
     void requests_that_say_nothing_make_no_pair() {
         var evidence = new ProbationEvidence(MARGIN);
-        evidence.ends(0, false, Result.RESCUED, nanos);
+        evidence.ends(0, false, Result.RESCUED);
         proves(evidence, 100, random::nextLong, _ -> Result.NONE);
         assertThat(evidence.pairs()).isEqualTo(ProbationEvidence.Pairs.NONE);
     }

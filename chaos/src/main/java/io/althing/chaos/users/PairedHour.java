@@ -48,7 +48,7 @@ final class PairedHour {
                 long nanos = second * SECOND + each * SECOND / perSecond;
                 boolean drawn = evidence.begins(visitor.id(), nanos);
                 Result answered = drawn && lost ? Result.ANSWERED_ALONE : Result.ANSWERED;
-                evidence.ends(visitor.id(), drawn, !fails ? answered : lost ? Result.LOST : Result.RESCUED, nanos);
+                evidence.ends(visitor.id(), drawn, !fails ? answered : lost ? Result.LOST : Result.RESCUED);
                 paired |= drawn && fails;
             }
             if (paired && evidence.wealth().mixture().atLeast(BOUND)) {

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class HostedVersion {
     private static final Logger LOG = LoggerFactory.getLogger(HostedVersion.class);
     private static final int CLOSED = Integer.MIN_VALUE / 2;
-    private static final int LATE = 504;
+    static final int LATE = 504;
     /** Timers count whole milliseconds. A version that gave up before its caller would be blamed for the time in the queue. */
     private static final Duration MARGIN = Duration.ofMillis(10);
 
@@ -126,6 +126,7 @@ public final class HostedVersion {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final CountDownLatch freed = new CountDownLatch(1);
     private final Runs runs;
+    private final Pace pace;
     /** Present if another server runs the model, and nobody has said how many requests it works on. */
     private final Optional<ServerGate> gate;
     private volatile RequestFit fit;
@@ -158,6 +159,7 @@ public final class HostedVersion {
         this.runs = new Runs(most);
         this.threads = chance.workers().of(model + "-" + version, most, limits.queuePerVersion());
         this.nanoClock = chance.nanoClock();
+        this.pace = new Pace(nanoClock);
         this.gate = loaded instanceof UpstreamRelay && most == GatewaySettings.Limits.AT_AN_UPSTREAM
                 ? Optional.of(new ServerGate(most, nanoClock))
                 : Optional.empty();
@@ -198,6 +200,7 @@ public final class HostedVersion {
         if (runs.stuck(now)) {
             return Admission.STUCK;
         }
+        pace.begins();
         if (inFlight.incrementAndGet() <= 0) {
             ended();
             return Admission.CLOSED;
@@ -210,6 +213,7 @@ public final class HostedVersion {
             var own = new AnswerRoom(room);
             ask(line.get(), new Question(message, patience, caller, own), outcome -> {
                 try {
+                    pace.gave(outcome);
                     if (nanoClock.getAsLong() - now < patience.toNanos()) {
                         caller.outcome(outcome);
                     }
@@ -254,8 +258,13 @@ public final class HostedVersion {
         return runs.slowerThan(usual, nanoClock.getAsLong());
     }
 
+    Pace pace() {
+        return pace;
+    }
+
     /** The last one that ends after the version was stopped frees the model. */
     private void ended() {
+        pace.ends();
         if (inFlight.decrementAndGet() == CLOSED) {
             free();
         }
@@ -313,6 +322,7 @@ public final class HostedVersion {
             runs.begin(now, patience);
             try {
                 Outcome outcome = answered(() -> answer(question));
+                pace.gave(outcome);
                 if (!(outcome instanceof Outcome.Malformed)) {
                     runs.hung(whole && outcome instanceof Outcome.Failed failed && failed.status() == LATE);
                 }

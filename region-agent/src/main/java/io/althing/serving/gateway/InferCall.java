@@ -123,18 +123,18 @@ final class InferCall {
         Optional<OnProbation> tried = shared.gateway.probation(model, side.hosted().version()).filter(_ -> !tester);
         probation = tried.filter(stable -> choice.arm() == Arm.STABLE && previous(stable).isPresent());
         if (choice.arm() == Arm.STABLE) {
-            probation.ifPresent(stable -> own.onProbation(call(stable), true));
+            probation.ifPresent(stable -> own.onProbation(call(stable, side.hosted()), true));
             ask(side.hosted(), probation.isPresent());
         } else if (own.allowed() || side.hosted().restarting()) {
-            tried.ifPresent(monitored -> own.onProbation(call(monitored), false));
+            tried.ifPresent(monitored -> own.onProbation(call(monitored, side.hosted()), false));
             ask(side.hosted(), true);
         } else {
             askStable(Fallback.EJECTED);
         }
     }
 
-    private ProbationCall call(OnProbation version) {
-        return new ProbationCall(shared, context, facts, lease, message, version, previous(version));
+    private ProbationCall call(OnProbation version, HostedVersion hosted) {
+        return new ProbationCall(shared, context, facts, lease, message, version, hosted, previous(version));
     }
 
     private Optional<HostedVersion> previous(OnProbation stable) {
@@ -256,7 +256,7 @@ final class InferCall {
         }
     }
 
-    /** Too much traffic says nothing about a version: nobody is blamed, and what is turned away is nobody's outcome. */
+    /** Too much traffic alone says nothing about a version: nobody is blamed, and what is turned away is nobody's outcome. */
     private void full(boolean candidate, String message) {
         if (candidate) {
             report.ifPresent(RequestReport::undecided);

@@ -19,20 +19,30 @@ final class ProbationCall {
     private final BodyLease lease;
     private final OipMessage message;
     private final OnProbation.Request request;
+    private final HostedVersion hosted;
+    private final Optional<HostedVersion> previous;
     /** Who gets the copy; present if the request is drawn. */
     private final Optional<HostedVersion> copyTo;
 
     /** The copy's room is taken before the result is known: if only answered requests could lack it, the failed ones would seem more than they are. */
     ProbationCall(GatewayServer.Shared shared, ContextInternal context, RequestFacts facts, BodyLease lease,
-            OipMessage message, OnProbation version, Optional<HostedVersion> previous) {
+            OipMessage message, OnProbation version, HostedVersion hosted, Optional<HostedVersion> previous) {
         this.shared = shared;
         this.context = context;
         this.facts = facts;
         this.lease = lease;
         this.message = message;
+        this.hosted = hosted;
+        this.previous = previous;
         OnProbation.Request begun = version.begins(facts.unit(), now());
         this.copyTo = previous.filter(_ -> begun.drawn() && lease.holdForCopy());
-        this.request = begun.drawn() && copyTo.isEmpty() ? begun.withdrawn(now()) : begun;
+        this.request = begun.drawn() && copyTo.isEmpty() ? begun.withdrawn() : begun;
+    }
+
+    /** Whether it is the version's own fault if it has no room or time for the request. */
+    boolean tooSlow() {
+        return previous.filter(other -> hosted.pace().behind(other.pace(), shared.settings.patience().deadline()))
+                .isPresent();
     }
 
     /** What the caller got; to be called once. */
@@ -45,11 +55,11 @@ final class ProbationCall {
         }
     }
 
-    private void copy(HostedVersion previous) {
+    private void copy(HostedVersion to) {
         Duration deadline = shared.settings.patience().deadline();
-        var turn = new Turn(new Turn.Question(previous, false, 0, 0), shared.settings.patience(), context, facts,
+        var turn = new Turn(new Turn.Question(to, false, 0, 0), shared.settings.patience(), context, facts,
                 lease::releaseCopy, (_, outcome) -> tell(result(outcome)));
-        Admission admission = previous.ask(context.nettyEventLoop(), message, deadline, turn);
+        Admission admission = to.ask(context.nettyEventLoop(), message, deadline, turn);
         if (admission == Admission.TAKEN) {
             turn.endAfter(deadline.toNanos(), () -> tell(turn.queued() ? Result.NONE : Result.ANSWERED_ALONE));
         } else {
@@ -68,7 +78,7 @@ final class ProbationCall {
     }
 
     private void tell(Result result) {
-        request.ends(result, now());
+        request.ends(result);
     }
 
     private long now() {

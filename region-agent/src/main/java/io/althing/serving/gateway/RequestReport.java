@@ -147,6 +147,9 @@ final class RequestReport {
         if (outage) {
             undecided();
         }
+        if (why == Fallback.OVERLOADED && probation.filter(ProbationCall::tooSlow).isPresent()) {
+            tellProbation(ProbationEvidence.Result.RESCUED);
+        }
         if (outage || why.excused()) {
             tell(outage, Optional.of(stable), Optional.empty(), RequestMetrics.NONE, false);
             return;

@@ -21,15 +21,15 @@ public final class OnProbation {
      */
     public record Request(OnProbation of, long user, boolean drawn) {
         /** The same request, no longer drawn, since it cannot be asked of both versions. */
-        public Request withdrawn(long nanos) {
-            ends(ProbationEvidence.Result.NONE, nanos);
+        public Request withdrawn() {
+            ends(ProbationEvidence.Result.NONE);
             return new Request(of, user, false);
         }
 
         /** To be called once. */
-        public void ends(ProbationEvidence.Result result, long nanos) {
+        public void ends(ProbationEvidence.Result result) {
             if (drawn || result == ProbationEvidence.Result.RESCUED) {
-                of.ends(this, result, nanos);
+                of.ends(this, result);
             }
         }
     }
@@ -66,8 +66,8 @@ public final class OnProbation {
         return drawn;
     }
 
-    private synchronized void ends(Request request, ProbationEvidence.Result result, long nanos) {
-        evidence.ends(request.user(), request.drawn(), result, nanos);
+    private synchronized void ends(Request request, ProbationEvidence.Result result) {
+        evidence.ends(request.user(), request.drawn(), result);
         draws = evidence.draws();
         rescued += result == ProbationEvidence.Result.RESCUED ? 1 : 0;
     }

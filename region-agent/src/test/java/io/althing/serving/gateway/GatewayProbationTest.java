@@ -94,9 +94,25 @@ class GatewayProbationTest {
 
         assertThat(GatewayBed.version(answer)).isEqualTo("v2");
         assertThat(GatewayBed.header(answer, "althing-fallback")).isEmpty();
-        await("the end of the copy", () -> probation.read(ProbationEvidence::draws));
+        await("the end of the copy", () -> !probation.read(ProbationEvidence::waits));
         assertThat(pairs()).isEqualTo(pair);
         assertThat(bed.seen()).hasSize(2).allMatch(seen -> seen.key().version().equals(V2));
+    }
+
+    @Test
+    void having_no_room_is_its_failure_once_it_answers_nothing() throws Exception {
+        failsOnce();
+        bed.models().mood(V2, FakeModels.Mood.BUSY);
+        assertThat(GatewayBed.header(bed.infer(), "althing-fallback")).isEqualTo("overloaded");
+        assertThat(pairs()).isEmpty();
+
+        bed.models().mood(V2, FakeModels.Mood.HANGS);
+        assertThat(GatewayBed.header(bed.infer("x-althing-unit", "first"), "althing-fallback")).isEqualTo("timeout");
+        bed.models().mood(V2, FakeModels.Mood.BUSY);
+        bed.skip(bed.settings().patience().deadline());
+
+        assertThat(GatewayBed.header(bed.infer(), "althing-fallback")).isEqualTo("overloaded");
+        await("both draws", () -> pairs().equals("++"));
     }
 
     @Test

@@ -1,0 +1,97 @@
+package io.althing.serving.gateway;
+
+import io.althing.serving.gateway.HostedVersion.Outcome;
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * How many requests a version has lately answered in the time in which it had any. For one with a queue that is all it can do; one without can do at least
+ * that. The time of a single answer would not do: it includes the wait inside a model server. Safe for use by several threads.
+ */
+final class Pace {
+    /** What is older fades. */
+    private static final long MEMORY = Duration.ofMinutes(1).toNanos();
+    /** Three standard deviations of the square root of a count. */
+    private static final double DOUBT = 1.5;
+    /** Equal versions may differ by so much. */
+    private static final double SLACK = 1.1;
+
+    private final LongSupplier nanoClock;
+    private int requests;
+    private long at;
+    private double answers;
+    private double busyNanos;
+    /** The busy time since the last answer. */
+    private long silentNanos;
+    private long lateAt;
+
+    Pace(LongSupplier nanoClock) {
+        this.nanoClock = nanoClock;
+        this.at = nanoClock.getAsLong();
+        this.lateAt = at - MEMORY;
+    }
+
+    synchronized void begins() {
+        pass();
+        requests++;
+    }
+
+    /** Told before {@link #ends}, unless the request's turn never came. */
+    synchronized void gave(Outcome outcome) {
+        switch (outcome) {
+            case Outcome.Answer _,Outcome.Rejected _,Outcome.Malformed _ -> {
+                pass();
+                answers++;
+                silentNanos = 0;
+            }
+            case Outcome.Failed failed when failed.status() == HostedVersion.LATE -> lateAt = nanoClock.getAsLong();
+            case Outcome.Failed _,Outcome.Away _,Outcome.Busy _ -> {
+            }
+        }
+    }
+
+    synchronized void ends() {
+        pass();
+        requests--;
+    }
+
+    /**
+     * Whether this version clearly bears less load than the other, or has answered nothing for a request's whole time. Not while the other lets requests run
+     * out of time too: what hangs in both holds up the first for longer.
+     */
+    boolean behind(Pace other, Duration deadline) {
+        return !other.late() && (silent(deadline) || SLACK * atMost() < other.atLeast());
+    }
+
+    private synchronized boolean late() {
+        return nanoClock.getAsLong() - lateAt < MEMORY;
+    }
+
+    private synchronized boolean silent(Duration time) {
+        pass();
+        return silentNanos >= time.toNanos();
+    }
+
+    private synchronized double atMost() {
+        return rate(DOUBT);
+    }
+
+    private synchronized double atLeast() {
+        return rate(-DOUBT);
+    }
+
+    private double rate(double doubt) {
+        pass();
+        double root = Math.max(0, Math.sqrt(answers) + doubt);
+        return root * root / Math.max(1, busyNanos);
+    }
+
+    private void pass() {
+        long passed = nanoClock.getAsLong() - at;
+        double faded = -StrictMath.expm1(-passed / (double) MEMORY);
+        at += passed;
+        answers -= faded * answers;
+        busyNanos += faded * ((requests > 0 ? MEMORY : 0) - busyNanos);
+        silentNanos += requests > 0 ? passed : 0;
+    }
+}

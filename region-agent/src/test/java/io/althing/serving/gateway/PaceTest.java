@@ -1,0 +1,84 @@
+package io.althing.serving.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.althing.serving.gateway.HostedVersion.Outcome;
+import io.althing.serving.oip.OipMessage;
+import io.althing.serving.oip.RequestMetrics;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PaceTest {
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    private static final Outcome ANSWER = new Outcome.Answer(OipMessage.json(new byte[0]), Optional.empty(),
+            RequestMetrics.NONE);
+    private static final int ROOM = 192;
+
+    private final SplittableRandom random = new SplittableRandom(1);
+    private long nanos;
+    private final Server version = new Server();
+    private final Server previous = new Server();
+
+    private final class Server {
+        private final Pace pace = new Pace(() -> nanos);
+        private int requests;
+
+        boolean takes() {
+            if (requests == ROOM) {
+                return false;
+            }
+            requests++;
+            pace.begins();
+            return true;
+        }
+
+        void worksAMillisecond(int workers, int millis) {
+            if (random.nextInt(millis) < Math.min(workers, requests)) {
+                gives(ANSWER);
+            }
+        }
+
+        void gives(Outcome outcome) {
+            requests--;
+            pace.gave(outcome);
+            pace.ends();
+        }
+    }
+
+    private boolean behind() {
+        return version.pace.behind(previous.pace, DEADLINE);
+    }
+
+    /** For ten minutes the previous version gets what the other has no room for. */
+    @ParameterizedTest
+    @CsvSource({"30, 1, 60, 20, true", "100, 4, 120, 20, true", "2, 1, 1000, 300, true", "20, 1, 60, 60, false",
+            "30, 1, 60, 60, false", "200, 1, 60, 60, false", "100, 4, 60, 60, false", "2, 1, 1000, 1000, false"})
+    void a_flood_tells_a_slower_version_from_an_equal_one(int perSecond, int workers, int millis, int previousMillis,
+            boolean slower) {
+        boolean found = false;
+        for (int i = 0; i < 600_000 && !found; i++) {
+            nanos += 1_000_000;
+            found = random.nextInt(1_000) < perSecond && !version.takes() && previous.takes() && behind();
+            version.worksAMillisecond(workers, millis);
+            previous.worksAMillisecond(workers, previousMillis);
+        }
+        assertThat(found).isEqualTo(slower);
+    }
+
+    @Test
+    void a_version_that_answers_nothing_is_behind_unless_requests_hang_in_the_other_too() {
+        nanos += DEADLINE.toNanos();
+        version.takes();
+        assertThat(behind()).isFalse();
+        nanos += DEADLINE.toNanos();
+        assertThat(behind()).isTrue();
+
+        previous.takes();
+        previous.gives(new Outcome.Failed(HostedVersion.LATE, "no answer in time"));
+        assertThat(behind()).isFalse();
+    }
+}
