@@ -178,12 +178,16 @@ final class VersionCommands {
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Parameters(paramLabel = "FILE", description = "the model, in ONNX form; with another --format or --untried also a directory") Path file,
             @Mixin About about,
-            @Option(names = "--wait", negatable = true, fallbackValue = "true", defaultValue = "true", description = "end only when a majority of the regions has the files, so that the version can be rolled out (default); with --no-wait they may be on one disk") boolean waits,
+            @Option(names = "--wait", description = "end only when a majority of the regions has the files, so that the version can be rolled out (default)") boolean wait,
+            @Option(names = "--no-wait", description = "end at once; the files may be on one disk then") boolean noWait,
             @Option(names = "--timeout", paramLabel = "SECONDS", description = "give up waiting after so long (default: "
                     + WAIT_SECONDS + ")") Optional<Integer> timeout)
             throws InterruptedException {
-        if (timeout.filter(seconds -> !waits || seconds < 0).isPresent()) {
-            throw UserError.usage("--timeout needs 0 or more seconds, and does not go with --no-wait");
+        if (noWait && (wait || timeout.isPresent())) {
+            throw UserError.usage("--no-wait goes with neither --wait nor --timeout");
+        }
+        if (timeout.filter(seconds -> seconds < 0).isPresent()) {
+            throw UserError.usage("--timeout needs 0 or more seconds");
         }
         Stream.of("--metric", "--parameter").forEach(about::needNames);
         SortedMap<String, ArtifactFile> files = about.files(file, cluster::progress);
@@ -231,7 +235,7 @@ final class VersionCommands {
             files.values().forEach(part -> supply.store(part, client));
         }
         supply.sendTo(registered);
-        return cluster.print(waits
+        return cluster.print(!noWait
                 ? ReadyVersion.await(followed, registered.json(), Duration.ofSeconds(timeout.orElse(WAIT_SECONDS)),
                         cluster::progress, supply::sendTo)
                 : registered.json(), CatalogViews::version);

@@ -66,7 +66,8 @@ class BehindProxiesTest {
                 .answer(VERSION, status, body);
         eu.answer(QUORUM, 200, "{}").answer(rollback, 200, "{}").answer("POST /v1/models", 201, "{}");
 
-        assertThat(run("rollback", "digits", "--reason=wrong answers")).as(said.toString()).isEqualTo(ExitCode.UNCONFIRMED);
+        assertThat(run("rollback", "digits", "--reason=wrong answers")).as(said.toString())
+                .isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(us.asked).noneMatch(asked -> asked.line().equals(rollback));
         assertThat(run("model", "create", "digits")).isZero();
 

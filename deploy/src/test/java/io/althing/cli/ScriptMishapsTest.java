@@ -41,7 +41,8 @@ class ScriptMishapsTest {
     @Test
     void a_list_that_ends_with_a_comma_works_with_a_warning() {
         us.answer("POST /v1/models/m/stop", 200, "{\"regions\":[\"us-east\"]}");
-        assertThat(Cli.run(out, told, "model", "stop", "m", "--regions=us-east,", "--reason=harm", target)).isEqualTo(ExitCode.UNCONFIRMED);
+        assertThat(Cli.run(out, told, "model", "stop", "m", "--regions=us-east,", "--reason=harm", target))
+                .isEqualTo(ExitCode.UNCONFIRMED);
         assertThat(told.toString()).contains("--regions ends with a comma");
     }
 }

@@ -53,7 +53,8 @@ class RolloutPageTest {
             tables.add("|---|---|---|");
             tables.addAll(seen.rows(kind));
         });
-        List<String> page = Files.readAllLines(PAGE).stream().dropWhile(line -> !line.equals(tables.getFirst())).filter(line -> line.startsWith("|")).toList();
+        List<String> page = Files.readAllLines(PAGE).stream().dropWhile(line -> !line.equals(tables.getFirst()))
+                .filter(line -> line.startsWith("|")).toList();
         assertThat(page).as("the tables of %s must be%n%s%n", PAGE, String.join("\n", tables)).isEqualTo(tables);
     }
 
