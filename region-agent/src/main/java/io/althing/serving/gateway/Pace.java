@@ -24,11 +24,13 @@ final class Pace {
     /** The busy time since the last answer. */
     private long silentNanos;
     private long lateAt;
+    private long overflowAt;
 
     Pace(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
         this.at = nanoClock.getAsLong();
         this.lateAt = at - MEMORY;
+        this.overflowAt = lateAt;
     }
 
     synchronized void begins() {
@@ -58,9 +60,28 @@ final class Pace {
     /**
      * Whether this version clearly bears less load than the other, or has answered nothing for a request's whole time. Not while the other lets requests run
      * out of time too: what hangs in both holds up the first for longer.
+     *
+     * <p>Ask it for each request that this version had no room or time for. Both count from the first of these on: in a quiet time a version shows less
+     * than it can do.
      */
     boolean behind(Pace other, Duration deadline) {
+        if (overflowBegins(deadline)) {
+            countAnew();
+            other.countAnew();
+        }
         return !other.late() && (silent(deadline) || SLACK * atMost() < other.atLeast());
+    }
+
+    private synchronized boolean overflowBegins(Duration lull) {
+        long before = overflowAt;
+        overflowAt = nanoClock.getAsLong();
+        return overflowAt - before > lull.toNanos();
+    }
+
+    private synchronized void countAnew() {
+        pass();
+        answers = 0;
+        busyNanos = 0;
     }
 
     private synchronized boolean late() {

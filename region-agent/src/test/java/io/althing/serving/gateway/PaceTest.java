@@ -69,6 +69,21 @@ class PaceTest {
         assertThat(found).isEqualTo(slower);
     }
 
+    @ParameterizedTest
+    @CsvSource({"60, 500, false", "90, 500, false", "60, 125, true"})
+    void a_quiet_time_before_a_burst_does_not_count_against_a_parallel_server(int perSecond, int previousMillis,
+            boolean slower) {
+        boolean found = false;
+        for (int i = 0; i < 200_000 && !found; i++) {
+            nanos += 1_000_000;
+            found = random.nextInt(1_000) < (i < 70_000 ? 3 : perSecond) && !version.takes() && previous.takes()
+                    && behind();
+            version.worksAMillisecond(10, 500);
+            previous.worksAMillisecond(10, previousMillis);
+        }
+        assertThat(found).isEqualTo(slower);
+    }
+
     @Test
     void a_version_that_answers_nothing_is_behind_unless_requests_hang_in_the_other_too() {
         nanos += DEADLINE.toNanos();
