@@ -1,4 +1,4 @@
-@import io.althing.console.AuditPage
+@import io.althing.console.audit.AuditPage
 @param AuditPage page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Audit log</h1>

@@ -1,4 +1,4 @@
-@import io.althing.console.Search
+@import io.althing.console.layout.Search
 @param String label
 @param String name
 @param java.util.List<String> choices

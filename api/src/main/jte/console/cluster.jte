@@ -1,4 +1,4 @@
-@import io.althing.console.ClusterPage
+@import io.althing.console.cluster.ClusterPage
 @import io.althing.page.Words
 @param ClusterPage page
 @template.console.layout(layout = page.layout(), content = @`

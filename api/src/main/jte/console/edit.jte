@@ -1,5 +1,5 @@
 @import io.althing.console.Assets
-@import io.althing.console.EditPage
+@import io.althing.console.model.EditPage
 @import io.althing.page.Words
 @param EditPage page
 !{var name = page.versionName().orElse(page.modelName());}

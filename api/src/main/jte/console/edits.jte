@@ -1,2 +1,2 @@
 @param String address
-<div class="edits">@for(var act : io.althing.console.EditPage.Act.values())<a class="button" href="${address}/${io.althing.page.Words.of(act)}">${act.label()}</a>@endfor</div>
+<div class="edits">@for(var act : io.althing.console.model.EditPage.Act.values())<a class="button" href="${address}/${io.althing.page.Words.of(act)}">${act.label()}</a>@endfor</div>

@@ -1,5 +1,5 @@
 @import io.althing.console.Assets
-@import io.althing.console.EntryPage
+@import io.althing.console.audit.EntryPage
 @param EntryPage page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Audit entry ${page.line().entry().auditIndex()}</h1>

@@ -1,5 +1,5 @@
 @param String label
 @param String name
 @param String example = null
-@param io.althing.console.Search search
+@param io.althing.console.layout.Search search
 <label>${label} <input name="${name}" value="${search.text(name)}" placeholder="${example}" autocapitalize="off"></label>

@@ -1,5 +1,5 @@
 @import io.althing.console.Assets
-@import io.althing.console.FreezePage
+@import io.althing.console.rollout.FreezePage
 @param FreezePage page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Freeze rollouts</h1>

@@ -1,4 +1,4 @@
-@import io.althing.console.Journey
+@import io.althing.console.rollout.Journey
 @import io.althing.page.Words
 @param Journey journey
 @if(journey.parts().isEmpty())<p class="empty">${journey.rollout().why()}</p>@endif

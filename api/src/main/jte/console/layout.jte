@@ -1,8 +1,8 @@
 @import gg.jte.Content
 @import io.althing.console.Assets
-@import io.althing.console.PageLayout
+@import io.althing.console.layout.PageLayout
 @import io.althing.page.Words
-@import io.althing.registry.Actor
+@import io.althing.registry.values.Actor
 @param PageLayout layout
 @param Content content
 @param String subject = ""

@@ -1,12 +1,12 @@
-@import io.althing.console.MetricColumns
-@import io.althing.console.ModelPage
+@import io.althing.console.model.MetricColumns
+@import io.althing.console.model.ModelPage
 @param ModelPage page
 !{var metrics = page.metrics();}
 !{var versions = "/console/models/" + page.model().name() + "/versions/";}
 @template.console.layout(layout = page.layout(), content = @`
 <div class="heading"><h1>${page.model().name().value()}@if(page.entry().title().isPresent()) <small>${page.entry().title().get()}</small>@endif</h1>
 @template.console.edits(address = "/console/models/" + page.model().name())</div>
-!{var excerpt = io.althing.console.Pairs.excerpt(page.model().description());}
+!{var excerpt = io.althing.console.layout.Pairs.excerpt(page.model().description());}
 @if(excerpt.equals(page.model().description()))<p class="lead description">${excerpt}</p>
 @else<p class="lead">${excerpt}</p>
 <details id="whole-description"><summary>The whole description</summary><p class="description">${page.model().description()}</p></details>@endif
@@ -58,7 +58,7 @@
 @for(String metric : metrics.names())<th scope="col">@template.console.metricName(name = metric)</th>@endfor<th scope="col">Made of</th></tr></thead><tbody>
 @for(var entry : page.versions())
 !{var version = entry.version();}
-<tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${io.althing.console.Pairs.excerpt(version.description())}</div><div class="note">since @template.console.time(at = version.createdAt())</div>
+<tr><td><a href="/console/models/${page.model().name().value()}/versions/${version.version().value()}"><b>${version.version().value()}</b></a><div class="note">${io.althing.console.layout.Pairs.excerpt(version.description())}</div><div class="note">since @template.console.time(at = version.createdAt())</div>
 @template.console.pairs(all = entry.tags())</td>
 <td class="number">@template.console.stages(entry = entry)</td>
 <td>@template.console.readiness(entry = entry)

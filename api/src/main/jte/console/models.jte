@@ -1,4 +1,4 @@
-@import io.althing.console.ModelList
+@import io.althing.console.rollout.ModelList
 @import io.althing.page.Words
 @param ModelList page
 @template.console.layout(layout = page.layout(), content = @`
@@ -16,7 +16,7 @@
 <section>@if(!page.lines().isEmpty())
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Model</th><th scope="col">Owner</th><th scope="col">Served</th><th scope="col">Latest rollout</th><th scope="col">Created</th></tr></thead><tbody>
 @for(var line : page.lines())
-<tr><td><a href="/console/models/${line.model().name().value()}">${line.model().name().value()}</a>@if(line.entry().title().isPresent())<div>${line.entry().title().get()}</div>@endif<div class="note">${io.althing.console.Pairs.excerpt(line.model().description())}</div>
+<tr><td><a href="/console/models/${line.model().name().value()}">${line.model().name().value()}</a>@if(line.entry().title().isPresent())<div>${line.entry().title().get()}</div>@endif<div class="note">${io.althing.console.layout.Pairs.excerpt(line.model().description())}</div>
 @template.console.pairs(all = line.entry().tags(), asked = page.search().text("tag"))</td>
 <td data-label="Owner">${line.model().owner()}</td>
 <td>@if(line.served().isEmpty())<span class="empty">served nowhere</span>@endif

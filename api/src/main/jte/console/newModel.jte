@@ -1,5 +1,5 @@
 @import io.althing.console.Assets
-@import io.althing.console.PageLayout
+@import io.althing.console.layout.PageLayout
 @param PageLayout layout
 @template.console.layout(layout = layout, content = @`
 <h1>New model</h1>

@@ -1,4 +1,4 @@
-@import io.althing.console.Nothing
+@import io.althing.console.layout.Nothing
 @param Nothing page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>There is nothing here</h1>

@@ -1,4 +1,4 @@
-@param io.althing.console.Search search
+@param io.althing.console.layout.Search search
 @param String usual
 @param java.util.List<String> metrics = java.util.List.of()
 !{var chosen = search.text("sort").isEmpty() ? usual : search.text("sort");}

@@ -1,4 +1,4 @@
-@import io.althing.console.PoliciesPage
+@import io.althing.console.policy.PoliciesPage
 @import io.althing.page.Words
 @param PoliciesPage page
 @template.console.layout(layout = page.layout(), content = @`

@@ -1,5 +1,5 @@
 @import io.althing.console.Assets
-@import io.althing.console.PolicyEditor
+@import io.althing.console.policy.PolicyEditor
 @param PolicyEditor page
 !{var region = page.region().map(own -> own.value()).orElse("");}
 @template.console.layout(layout = page.layout(), content = @`

@@ -1,4 +1,4 @@
-@import io.althing.console.PolicySetsPage
+@import io.althing.console.policy.PolicySetsPage
 @param PolicySetsPage page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>History of <a href="/console/policies">policies</a></h1>

@@ -1,4 +1,4 @@
-@import io.althing.console.PolicySetsPage
+@import io.althing.console.policy.PolicySetsPage
 @param PolicySetsPage page
 !{var shown = page.steps().stream().findFirst();}
 @template.console.layout(layout = page.layout(), content = @`

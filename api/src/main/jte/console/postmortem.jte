@@ -1,4 +1,4 @@
-@import io.althing.console.PostmortemPage
+@import io.althing.console.rollout.PostmortemPage
 @import io.althing.page.People
 @import io.althing.page.Words
 @import java.time.Duration

@@ -1,4 +1,4 @@
-@import io.althing.console.RegionButton
+@import io.althing.console.action.RegionButton
 @import java.util.List
 @param String model
 @param List<RegionButton> buttons

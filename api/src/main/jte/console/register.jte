@@ -1,5 +1,5 @@
 @import io.althing.console.Assets
-@import io.althing.console.RegisterPage
+@import io.althing.console.model.RegisterPage
 @param RegisterPage page
 !{var model = page.model().value();}
 @template.console.layout(layout = page.layout(), content = @`

@@ -1,4 +1,4 @@
-@import io.althing.console.Relative
+@import io.althing.console.model.Relative
 @import java.util.List
 @param String title
 @param List<List<Relative>> columns

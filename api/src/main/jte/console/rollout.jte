@@ -1,4 +1,4 @@
-@import io.althing.console.RolloutPage
+@import io.althing.console.rollout.RolloutPage
 @import io.althing.page.People
 @import io.althing.page.Words
 @import io.althing.registry.RollbackVote

@@ -1,4 +1,4 @@
-@import io.althing.console.RolloutList
+@import io.althing.console.rollout.RolloutList
 @import io.althing.page.People
 @import io.althing.page.Words
 @param RolloutList page

@@ -1,4 +1,4 @@
-@import io.althing.console.PolicySetsPage
+@import io.althing.console.policy.PolicySetsPage
 @param PolicySetsPage.Step step
 @param long active
 @param boolean texts

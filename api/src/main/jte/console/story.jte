@@ -1,4 +1,4 @@
-@import io.althing.console.StoryLine
+@import io.althing.console.layout.StoryLine
 @param java.util.List<StoryLine> entries
 @if(entries.isEmpty())<p class="empty">Nothing yet.</p>@else
 <div class="wide"><table class="story"><thead><tr><th scope="col">When</th><th scope="col">What</th><th scope="col">Who</th><th scope="col">Entry</th></tr></thead><tbody>

@@ -1,4 +1,4 @@
-@param io.althing.console.Nothing page
+@param io.althing.console.layout.Nothing page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>This page needs old audit entries</h1>
 <p class="bad">${page.fault()}</p>

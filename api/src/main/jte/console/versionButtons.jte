@@ -1,4 +1,4 @@
-@import io.althing.console.ModelPage
+@import io.althing.console.model.ModelPage
 @param ModelPage page
 @param io.althing.catalog.VersionEntry entry
 !{var version = entry.version();}

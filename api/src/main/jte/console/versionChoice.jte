@@ -1,4 +1,4 @@
-@import io.althing.console.VersionChoice
+@import io.althing.console.action.VersionChoice
 @param VersionChoice choice
 <form autocomplete="off" autocapitalize="off" class="search narrow" action="/console/models/${choice.model().value()}/compare">
 @for(String field : java.util.List.of("a", "b"))

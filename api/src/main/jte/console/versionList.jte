@@ -1,4 +1,4 @@
-@import io.althing.console.VersionList
+@import io.althing.console.model.VersionList
 @param VersionList page
 @template.console.layout(layout = page.layout(), content = @`
 <h1>Versions</h1>
@@ -27,7 +27,7 @@
 <div class="wide"><table class="stacked list even"><thead><tr><th scope="col">Version</th><th scope="col">Stage</th><th scope="col">Metrics</th><th scope="col">Parameters</th><th scope="col">Registered</th></tr></thead><tbody>
 @for(var entry : page.versions())
 !{var version = entry.version();}
-<tr><td><a href="/console/models/${version.model().value()}/versions/${version.version().value()}">${version.model().value()} ${version.version().value()}</a><div class="note">${io.althing.console.Pairs.excerpt(version.description())}</div>
+<tr><td><a href="/console/models/${version.model().value()}/versions/${version.version().value()}">${version.model().value()} ${version.version().value()}</a><div class="note">${io.althing.console.layout.Pairs.excerpt(version.description())}</div>
 @template.console.pairs(all = entry.tags(), asked = page.search().text("tag"))</td>
 <td>@template.console.stages(entry = entry)</td>
 <td data-label="${version.metrics().isEmpty() ? null : "Metrics"}">@template.console.pairs(all = version.metrics(), asked = page.search().text("metric") + "," + page.search().text("sort"))</td>

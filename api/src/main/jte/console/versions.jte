@@ -1,4 +1,4 @@
-@import io.althing.console.VersionsPage
+@import io.althing.console.model.VersionsPage
 @import io.althing.page.People
 @import io.althing.page.Words
 @param VersionsPage page

@@ -1,10 +1,10 @@
 package io.althing.answer;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.althing.answer;
 
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.althing.answer;
 
-import io.althing.registry.Model;
+import io.althing.registry.catalog.Model;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,12 +1,12 @@
 package io.althing.answer;
 
 import io.althing.registry.Conflict;
-import io.althing.registry.Genesis;
-import io.althing.registry.ModelName;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
-import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionRecord;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.region.RegionAgents;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.althing.answer;
 
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegionRollout.Phase;
 import io.althing.registry.Rollout;
 import io.althing.registry.Rollout.State;
 import io.althing.registry.RolloutOutcome;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,9 +1,9 @@
 package io.althing.answer;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,13 +1,13 @@
 package io.althing.answer;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.VersionId;
 import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 

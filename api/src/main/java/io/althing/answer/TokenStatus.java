@@ -1,6 +1,6 @@
 package io.althing.answer;
 
-import io.althing.registry.AccessToken;
+import io.althing.registry.access.AccessToken;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.althing.answer;
 
 import io.althing.catalog.Stage;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Origin;
-import io.althing.registry.Region;
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.values.Region;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,15 +1,15 @@
 package io.althing.artifacts;
 
 import io.althing.registry.Index;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
-import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
-import io.althing.registry.VersionId;
+import io.althing.registry.catalog.StoredFile;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import io.althing.web.Peers;

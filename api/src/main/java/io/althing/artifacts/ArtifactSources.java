@@ -1,7 +1,7 @@
 package io.althing.artifacts;
 
-import io.althing.registry.Artifact;
-import io.althing.registry.Sha256;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.values.Sha256;
 import io.althing.web.Http;
 import io.althing.web.Peers;
 import io.althing.web.Rarely;

@@ -1,13 +1,13 @@
 package io.althing.artifacts;
 
-import io.althing.registry.Artifact;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.io.IOException;

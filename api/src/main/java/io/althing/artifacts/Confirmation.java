@@ -1,16 +1,16 @@
 package io.althing.artifacts;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Artifact;
-import io.althing.registry.Command;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import io.althing.store.Consistency;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;

@@ -1,6 +1,6 @@
 package io.althing.artifacts;
 
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreStatus;
 import io.althing.time.Poll;

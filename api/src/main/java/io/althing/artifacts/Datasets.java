@@ -1,18 +1,18 @@
 package io.althing.artifacts;
 
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,7 +1,7 @@
 package io.althing.artifacts;
 
 import io.althing.files.Trees;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,19 +1,19 @@
 package io.althing.artifacts;
 
-import io.althing.registry.Index;
 import io.althing.registry.ActiveRollout;
-import io.althing.registry.Artifact;
-import io.althing.registry.ModelName;
+import io.althing.registry.Index;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Sha256;
-import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.catalog.StoredFile;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Retention;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.althing.artifacts;
 
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 

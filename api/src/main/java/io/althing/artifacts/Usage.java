@@ -1,13 +1,13 @@
 package io.althing.artifacts;
 
-import io.althing.registry.Artifact;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
-import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.catalog.StoredFile;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;

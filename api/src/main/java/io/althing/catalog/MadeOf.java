@@ -3,11 +3,11 @@ package io.althing.catalog;
 import io.althing.registry.Dependency;
 import io.althing.registry.Dependents;
 import io.althing.registry.Lineage;
-import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.util.Optional;
 import java.util.stream.Stream;
 

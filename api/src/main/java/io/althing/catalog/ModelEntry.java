@@ -1,10 +1,10 @@
 package io.althing.catalog;
 
-import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
-import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.values.ModelName;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;

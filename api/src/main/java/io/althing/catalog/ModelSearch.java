@@ -1,13 +1,14 @@
 package io.althing.catalog;
 
-import io.althing.registry.Hint;
 import io.althing.registry.Index;
-import io.althing.registry.Model;
-import io.althing.registry.ModelName;
+import io.althing.registry.ModelDetails;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sketching;
 import io.althing.registry.Table;
-import io.althing.registry.Tag;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.values.Hint;
+import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +103,8 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
     }
 
     private static boolean called(RegistryState state, ModelName model, String part) {
-        return contains(model.value(), part) || model.title(state).filter(title -> contains(title, part)).isPresent();
+        return contains(model.value(), part)
+                || ModelDetails.titleOf(state, model).filter(title -> contains(title, part)).isPresent();
     }
 
     static boolean contains(String text, String part) {

@@ -1,9 +1,9 @@
 package io.althing.catalog;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.PromptTags;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.catalog.PromptTags;
+import io.althing.registry.values.ModelName;
 import java.util.Map;
 
 /** MLflow keeps a prompt as a model with a tag, and its text in a tag of each version. */

@@ -1,6 +1,6 @@
 package io.althing.catalog;
 
-import io.althing.registry.Hint;
+import io.althing.registry.values.Hint;
 import java.text.Normalizer;
 
 /** Free text as searches compare it. */

@@ -3,7 +3,7 @@ package io.althing.catalog;
 import io.althing.registry.Index;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
-import io.althing.registry.Weight;
+import io.althing.registry.values.Weight;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.althing.catalog;
 
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.LastRollback;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package io.althing.catalog;
 
-import io.althing.registry.Hint;
 import io.althing.registry.Index;
 import io.althing.registry.MetricIndex;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Sketching;
+import io.althing.registry.values.Hint;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;

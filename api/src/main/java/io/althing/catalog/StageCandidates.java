@@ -1,12 +1,12 @@
 package io.althing.catalog;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Index;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import io.althing.registry.catalog.DeclaredStage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.althing.catalog;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

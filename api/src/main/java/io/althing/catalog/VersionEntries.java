@@ -1,14 +1,14 @@
 package io.althing.catalog;
 
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Dependency;
 import io.althing.registry.Dependents;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
-import io.althing.registry.rules.Segments;
 import io.althing.registry.VersionDetails;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.rules.Segments;
+import io.althing.registry.values.ModelName;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

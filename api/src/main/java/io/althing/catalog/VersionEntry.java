@@ -1,13 +1,13 @@
 package io.althing.catalog;
 
-import io.althing.registry.DeclaredStage;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Origin;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;

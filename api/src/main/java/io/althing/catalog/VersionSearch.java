@@ -1,18 +1,18 @@
 package io.althing.catalog;
 
-import io.althing.registry.Hint;
 import io.althing.registry.Index;
 import io.althing.registry.MetricIndex;
-import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.values.Hint;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

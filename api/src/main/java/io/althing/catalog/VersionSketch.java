@@ -1,12 +1,12 @@
 package io.althing.catalog;
 
 import io.althing.registry.Index;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Sketching;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.Map;
 import java.util.regex.Pattern;

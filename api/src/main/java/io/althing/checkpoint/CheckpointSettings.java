@@ -3,7 +3,7 @@ package io.althing.checkpoint;
 import io.althing.audit.note.NoteKey;
 import io.althing.audit.note.NoteSigner;
 import io.althing.audit.witness.CosignStore;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import io.althing.web.Peers;
 import java.net.URI;
 import java.nio.file.Path;

@@ -4,7 +4,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.registry.Region;
+import io.althing.console.cluster.NodeWatch;
+import io.althing.registry.values.Region;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.net.URI;
@@ -92,7 +93,7 @@ public final class AgentPages implements AutoCloseable {
     }
 
     /** A watch over the same nodes, through the same connections; the caller closes it. */
-    NodeWatch nodes(Supplier<NodeWatch.Report> self) {
+    public NodeWatch nodes(Supplier<NodeWatch.Report> self) {
         return new NodeWatch(others, http, self, clock);
     }
 
@@ -180,7 +181,7 @@ public final class AgentPages implements AutoCloseable {
     }
 
     /** When each agent reported last, also one that is silent now; by {@code REGION/NAME}, where the name may be empty. */
-    synchronized Map<String, Instant> lastReports() {
+    public synchronized Map<String, Instant> lastReports() {
         return Map.copyOf(lastReports);
     }
 

@@ -1,7 +1,7 @@
 package io.althing.console;
 
 import io.althing.page.Page;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;

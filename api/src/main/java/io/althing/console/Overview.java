@@ -1,23 +1,32 @@
 package io.althing.console;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.althing.console.cluster.AgentNews;
+import io.althing.console.cluster.ClusterPage;
+import io.althing.console.layout.PageLayout;
+import io.althing.console.layout.StoryLine;
+import io.althing.console.policy.PoliciesPage;
+import io.althing.console.rollout.Journey;
+import io.althing.console.rollout.PastRollouts;
+import io.althing.console.rollout.Promotion;
+import io.althing.console.rollout.RolloutList;
 import io.althing.registry.Alarm;
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
 import io.althing.registry.Freeze;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
-import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.InconclusiveDecisions;
 import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,7 +95,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
     }
 
     /** What the state says; the frame and what happened last come from elsewhere. */
-    static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout layout, PastRollouts past) {
+    public static Overview of(RegistryState state, Optional<NodeId> leader, PageLayout layout, PastRollouts past) {
         List<ServingTarget> targets = state.all(Table.TARGETS, "").stream()
                 .filter(target -> state.get(Table.MODELS, target.model().value()).isPresent())
                 .sorted(Comparator.comparing(ServingTarget::model)).toList();
@@ -134,7 +143,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                 journeys, !state.range(Table.MODELS, "", Optional.empty(), 1).isEmpty(), List.of());
     }
 
-    Overview with(List<JsonNode> agents, List<StoryLine> happened) {
+    public Overview with(List<JsonNode> agents, List<StoryLine> happened) {
         return new Overview(layout,
                 Stream.of(needs.stream(), rollouts.stream().flatMap(journey -> withoutUsers(agents, journey)),
                         AgentNews.faultyFiles(agents).stream().map(words -> new Need(words, "/console/policies")))
@@ -150,7 +159,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
     }
 
     /** A copy in which a region's health begins with its nodes that are in trouble and its silent agents. */
-    Overview with(ClusterPage cluster) {
+    public Overview with(ClusterPage cluster) {
         return new Overview(layout, needs, freezes, lanes.stream().map(lane -> {
             Stream<String> troubled = cluster.nodes().stream()
                     .filter(node -> node.style().equals("bad") && node.member().region().value().equals(lane.region()))

@@ -1,15 +1,19 @@
 package io.althing.console;
 
+import io.althing.console.layout.Nothing;
+import io.althing.console.layout.PageLayout;
+import io.althing.console.layout.Renames;
+import io.althing.console.layout.StoryLine;
 import io.althing.http.Anonymous;
 import io.althing.http.ApiContext;
 import io.althing.http.Problem;
 import io.althing.http.ProblemException;
 import io.althing.http.Routes;
 import io.althing.page.Page;
-import io.althing.registry.Actor;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Sha256;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.Consistency;

@@ -1,12 +1,18 @@
 package io.althing.console;
 
 import io.althing.console.PageServer.Draft;
+import io.althing.console.layout.LogWalk;
+import io.althing.console.policy.PoliciesPage;
+import io.althing.console.policy.PolicyCheck;
+import io.althing.console.policy.PolicyEditor;
+import io.althing.console.policy.PolicyLanguage;
+import io.althing.console.policy.PolicySetsPage;
 import io.althing.http.Answer;
 import io.althing.http.Call;
 import io.althing.http.Problems;
 import io.althing.http.Routes;
-import io.althing.registry.Blob;
-import io.althing.registry.Region;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Region;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package io.althing.console;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.util.regex.Pattern;
 
 /**

@@ -1,11 +1,10 @@
 package io.althing.events;
 
-import java.util.concurrent.atomic.AtomicReference;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Genesis;
 import io.althing.registry.Table;
+import io.althing.registry.region.Genesis;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**

@@ -5,7 +5,7 @@ import io.althing.http.ProblemException;
 import io.althing.http.Problems;
 import io.althing.http.Resource;
 import io.althing.http.Routes;
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.althing.store.RegistryStore;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.RoutingContext;

@@ -2,12 +2,12 @@ package io.althing.events;
 
 import io.althing.codec.AuditEntryCodec.Entry;
 import io.althing.registry.Cause;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,13 +1,13 @@
 package io.althing.events;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.althing.events;
 
 import io.althing.http.ApiContext;
-import io.althing.registry.Actor;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Proposal;
-import io.althing.registry.Subscription;
+import io.althing.registry.access.Subscription;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.Actor;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

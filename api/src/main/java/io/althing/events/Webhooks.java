@@ -2,12 +2,12 @@ package io.althing.events;
 
 import io.althing.audit.Tile;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
-import io.althing.registry.Delivery;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
 import io.althing.registry.Table;
+import io.althing.registry.access.Delivery;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.NodeId;
 import io.althing.search.StateSubjects;
 import io.althing.store.Consistency;
 import io.althing.store.Receipt;

@@ -1,15 +1,15 @@
 package io.althing.history;
 
-import java.util.stream.Stream;
-import java.util.function.Function;
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Event;
+import io.althing.registry.command.Event;
 import io.althing.search.AuditSearch;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds all entries about something by the index of the audit log. Any thread; blocks while it reads. */
 record EntryReader(AuditSearch search) {

@@ -1,9 +1,9 @@
 package io.althing.history;
 
 import io.althing.page.Words;
-import io.althing.registry.Event;
-import io.althing.registry.Region;
 import io.althing.registry.VersionRef;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Region;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

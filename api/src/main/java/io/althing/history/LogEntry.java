@@ -2,8 +2,8 @@ package io.althing.history;
 
 import io.althing.audit.entry.EntryRecord;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Actor;
-import io.althing.registry.Event;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Actor;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;

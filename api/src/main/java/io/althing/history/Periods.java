@@ -1,14 +1,14 @@
 package io.althing.history;
 
-import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

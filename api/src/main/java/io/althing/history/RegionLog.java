@@ -2,12 +2,12 @@ package io.althing.history;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package io.althing.history;
 
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

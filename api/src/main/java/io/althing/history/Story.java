@@ -1,12 +1,12 @@
 package io.althing.history;
 
 import io.althing.page.Words;
-import io.althing.registry.Event;
-import io.althing.registry.Region;
 import io.althing.registry.RollbackVote;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.althing.history;
 
 import io.althing.page.Words;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Optional;

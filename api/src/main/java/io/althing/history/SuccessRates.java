@@ -1,17 +1,17 @@
 package io.althing.history;
 
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

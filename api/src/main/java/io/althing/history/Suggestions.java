@@ -1,18 +1,18 @@
 package io.althing.history;
 
 import io.althing.page.Words;
-import io.althing.registry.Event;
-import io.althing.registry.MetricRule;
-import io.althing.registry.PolicyRanges;
-import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVote;
-import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
+import io.althing.registry.command.Event;
 import io.althing.registry.evidence.SloWords;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.VoteCounting;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

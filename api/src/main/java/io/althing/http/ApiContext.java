@@ -1,8 +1,8 @@
 package io.althing.http;
 
 import io.althing.keys.SealingKeys;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import io.althing.security.Authenticator;
 import io.althing.store.ActivityLog;
 import io.althing.store.RegistryStore;

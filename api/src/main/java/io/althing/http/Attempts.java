@@ -1,9 +1,9 @@
 package io.althing.http;
 
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
-import io.althing.registry.CommandScope;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.CommandScope;
+import io.althing.registry.values.Actor;
 import io.althing.store.ActivityLog;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;

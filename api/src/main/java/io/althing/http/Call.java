@@ -1,16 +1,16 @@
 package io.althing.http;
 
 import io.althing.audit.json.Json;
-import io.althing.registry.Actor;
-import io.althing.registry.Bounds;
-import io.althing.registry.Command;
-import io.althing.registry.CommandRules;
-import io.althing.registry.Outcome;
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
-import io.althing.registry.Sha256;
+import io.althing.registry.command.Bounds;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.CommandRules;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Sha256;
 import io.althing.store.Consistency;
 import io.althing.store.Read;
 import io.althing.store.Receipt;

@@ -1,6 +1,6 @@
 package io.althing.http;
 
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.vertx.core.Future;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.althing.http;
 
-import io.althing.registry.AccessToken;
-import io.althing.registry.Actor;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.access.AccessToken;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Sha256;
 import io.althing.security.Authenticator.Judgement;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.althing.http;
 
 import io.althing.artifacts.ArtifactFailure;
-import io.althing.registry.Actor;
 import io.althing.registry.Rejection;
+import io.althing.registry.values.Actor;
 import io.althing.store.StoreFailure;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;

@@ -1,6 +1,6 @@
 package io.althing.http;
 
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.security.Pseudonym;
 import io.althing.web.BodyReader;

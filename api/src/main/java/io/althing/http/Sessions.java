@@ -1,6 +1,6 @@
 package io.althing.http;
 
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;

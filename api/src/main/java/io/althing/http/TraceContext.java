@@ -1,6 +1,6 @@
 package io.althing.http;
 
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.althing.http;
 
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;

@@ -1,14 +1,14 @@
 package io.althing.mlflow;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.althing.catalog.Prompts;
 import io.althing.http.Call;
 import io.althing.registry.TagText;
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

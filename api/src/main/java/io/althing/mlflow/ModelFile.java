@@ -3,7 +3,7 @@ package io.althing.mlflow;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.althing.registry.IoSchema;
+import io.althing.registry.artifact.IoSchema;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.althing.mlflow;
 
 import io.althing.http.ProblemException;
-import io.althing.registry.AliasName;
-import io.althing.registry.DeclaredStage;
-import io.althing.registry.ModelName;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.values.AliasName;
+import io.althing.registry.values.ModelName;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.althing.mlflow;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
 import io.althing.registry.Table;
-import io.althing.registry.Weight;
+import io.althing.registry.values.Weight;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

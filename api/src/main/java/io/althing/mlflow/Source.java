@@ -1,12 +1,12 @@
 package io.althing.mlflow;
 
 import io.althing.catalog.Prompts;
-import io.althing.registry.Artifact;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.catalog.StoredFile;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,20 +1,20 @@
 package io.althing.mlflow;
 
 import io.althing.audit.json.Json;
-import io.althing.registry.Alias;
-import io.althing.registry.Artifact;
-import io.althing.registry.DeclaredStage;
-import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
-import io.althing.registry.Tag;
 import io.althing.registry.VersionDetails;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.catalog.Alias;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.catalog.StoredFile;
+import io.althing.registry.catalog.Tag;
 import io.althing.registry.rules.Pointers;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -160,7 +160,7 @@ final class View {
     }
 
     String name(ModelName model) {
-        return model.title(state).orElse(model.value());
+        return ModelDetails.titleOf(state, model).orElse(model.value());
     }
 
     /** Where a client loads the version from. */

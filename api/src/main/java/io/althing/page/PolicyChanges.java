@@ -2,7 +2,7 @@ package io.althing.page;
 
 import io.althing.audit.json.Json;
 import io.althing.codec.RecordJson;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.util.Arrays;

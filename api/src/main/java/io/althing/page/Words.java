@@ -1,21 +1,21 @@
 package io.althing.page;
 
 import io.althing.registry.Alarm;
-import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Cause;
-import io.althing.registry.Event;
-import io.althing.registry.GitCommit;
-import io.althing.registry.PolicySet;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.TagText;
-import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.GitCommit;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;

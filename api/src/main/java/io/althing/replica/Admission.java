@@ -1,8 +1,8 @@
 package io.althing.replica;
 
-import io.althing.registry.Command;
-import io.althing.registry.CommandRules;
-import io.althing.registry.Proposal;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.CommandRules;
+import io.althing.registry.command.Proposal;
 import io.althing.registry.rules.FirstPolicies;
 import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;

@@ -1,7 +1,7 @@
 package io.althing.replica;
 
-import io.althing.registry.NodeId;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Sha256;
 import io.althing.store.DigestMark;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.althing.replica;
 
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import io.althing.replica.DigestVote.Verdict;
 import io.althing.store.DigestMark;
 import io.althing.store.RegistryStore;

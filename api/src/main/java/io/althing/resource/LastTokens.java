@@ -1,9 +1,9 @@
 package io.althing.resource;
 
-import io.althing.registry.Actor;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Sha256;
 import io.althing.security.TokenEntry;
 import java.time.Instant;
 import java.util.List;

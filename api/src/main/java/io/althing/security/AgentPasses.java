@@ -1,11 +1,11 @@
 package io.althing.security;
 
-import io.althing.registry.Actor;
-import io.althing.registry.AgentPass;
-import io.althing.registry.Genesis;
 import io.althing.registry.RegistryState;
-import io.althing.registry.SignatureCheck;
 import io.althing.registry.Table;
+import io.althing.registry.access.AgentPass;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.SignatureCheck;
 import io.althing.store.Consistency;
 import io.althing.store.Read;
 import io.althing.store.RegistryStore;

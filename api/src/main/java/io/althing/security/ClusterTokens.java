@@ -1,9 +1,9 @@
 package io.althing.security;
 
-import io.althing.registry.AccessToken;
-import io.althing.registry.Actor;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.access.AccessToken;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Sha256;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreStatus;

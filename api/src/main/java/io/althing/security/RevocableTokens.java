@@ -1,8 +1,8 @@
 package io.althing.security;
 
-import io.althing.registry.RevokedToken;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.access.RevokedToken;
+import io.althing.registry.values.Sha256;
 import io.althing.store.Consistency;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreStatus;

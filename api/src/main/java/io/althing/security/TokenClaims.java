@@ -13,7 +13,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.althing.security.IdentityProvider.Published;
 import io.althing.web.Rarely;
 import java.text.ParseException;

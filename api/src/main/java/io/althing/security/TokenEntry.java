@@ -1,8 +1,8 @@
 package io.althing.security;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Region;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-/** Who is asking: turns what a request brings along into an {@link io.althing.registry.Actor}. */
+/** Who is asking: turns what a request brings along into an {@link io.althing.registry.values.Actor}. */
 @NullMarked
 package io.althing.security;
 

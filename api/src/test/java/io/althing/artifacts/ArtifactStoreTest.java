@@ -3,9 +3,9 @@ package io.althing.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.registry.Artifact;
-import io.althing.registry.Blob;
-import io.althing.registry.Sha256;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Sha256;
 import io.althing.resource.TestRegion;
 import io.althing.web.Peers;
 import java.io.IOException;

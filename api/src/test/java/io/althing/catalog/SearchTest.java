@@ -4,11 +4,11 @@ import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -11,13 +11,13 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
-import io.althing.registry.DeclaredStage;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
 import io.althing.registry.TownSegment;
-import io.althing.registry.VersionId;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.audit.note.Checkpoint;
 import io.althing.audit.note.NoteSigner;
-import io.althing.audit.witness.WitnessAnswer;
 import io.althing.audit.note.SignedNote;
 import io.althing.audit.note.TrustCheck;
 import io.althing.audit.witness.Cosigner;
 import io.althing.audit.witness.FileCosignStore;
-import io.althing.registry.Region;
+import io.althing.audit.witness.WitnessAnswer;
 import io.althing.registry.Town;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** A real browser with one page, driven by the Chrome DevTools Protocol. */
-final class Chromium implements AutoCloseable {
+public final class Chromium implements AutoCloseable {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final Process process;
@@ -45,7 +45,7 @@ final class Chromium implements AutoCloseable {
     private final String session;
 
     /** Starts this machine's browser; where there is none, the test is skipped. */
-    static Chromium started(Path profile) throws Exception {
+    public static Chromium started(Path profile) throws Exception {
         Optional<Path> program = Stream.of(System.getenv("PATH").split(File.pathSeparator))
                 .flatMap(folder -> Stream.of("chromium", "chromium-browser", "google-chrome")
                         .map(name -> Path.of(folder, name)))
@@ -149,7 +149,7 @@ final class Chromium implements AutoCloseable {
         return faults;
     }
 
-    void open(String address) throws Exception {
+    public void open(String address) throws Exception {
         ask("Page.navigate", Map.of("url", address));
         await("document.readyState === 'complete'");
     }
@@ -179,7 +179,7 @@ final class Chromium implements AutoCloseable {
     }
 
     /** The value of an expression; promises are waited for. */
-    JsonNode value(String expression) throws Exception {
+    public JsonNode value(String expression) throws Exception {
         JsonNode result = ask("Runtime.evaluate",
                 Map.of("expression", expression, "returnByValue", true, "awaitPromise", true));
         if (result.has("exceptionDetails")) {
@@ -188,11 +188,11 @@ final class Chromium implements AutoCloseable {
         return result.at("/result/value");
     }
 
-    String text() throws Exception {
+    public String text() throws Exception {
         return value("document.body.innerText").asText();
     }
 
-    void await(String condition) throws Exception {
+    public void await(String condition) throws Exception {
         long end = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (!holds(condition)) {
             if (System.nanoTime() > end) {
@@ -214,7 +214,7 @@ final class Chromium implements AutoCloseable {
     }
 
     /** Presses the button with this text, once the page has it. */
-    void press(String button) throws Exception {
+    public void press(String button) throws Exception {
         String found = "[...document.querySelectorAll('button')].findLast(b => b.textContent.trim() === "
                 + JSON.writeValueAsString(button) + " && b.checkVisibility() && !b.disabled)";
         await("document.readyState === 'complete' && " + found);
@@ -237,7 +237,7 @@ final class Chromium implements AutoCloseable {
         ask("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", "ContextMenu", "windowsVirtualKeyCode", 93));
     }
 
-    void type(String selector, String text) throws Exception {
+    public void type(String selector, String text) throws Exception {
         value("document.querySelector(" + JSON.writeValueAsString(selector) + ").value = "
                 + JSON.writeValueAsString(text));
     }

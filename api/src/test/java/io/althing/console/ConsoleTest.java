@@ -3,9 +3,9 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Command;
-import io.althing.registry.Proposal;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
 import io.althing.resource.TestRegion;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Receipt;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.catalog.ModelEntry;
 import io.althing.http.Settings;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
 import io.althing.registry.TagText;
 import io.althing.registry.Town;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import java.nio.file.Path;

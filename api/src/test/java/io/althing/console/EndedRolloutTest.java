@@ -2,10 +2,11 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.console.layout.Phrase;
 import io.althing.http.Settings;
-import io.althing.registry.Command;
 import io.althing.registry.Papers;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Command;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
 import io.althing.replica.Admission;
 import io.althing.resource.Reply;
 import io.althing.resource.TestRegion;

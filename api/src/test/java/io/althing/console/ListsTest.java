@@ -2,15 +2,16 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
+import io.althing.console.layout.Search;
 import io.althing.registry.Lineage;
-import io.althing.registry.ModelName;
-import io.althing.registry.Origin;
-import io.althing.registry.RolloutId;
 import io.althing.registry.TagText;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.resource.Reply;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;

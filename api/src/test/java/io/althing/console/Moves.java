@@ -1,14 +1,14 @@
 package io.althing.console;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Command;
 import io.althing.registry.Papers;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import java.time.Instant;
@@ -18,17 +18,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** What people, the controller and the regions' agents do in a cluster. */
-final class Moves {
+public final class Moves {
     private Moves() {}
 
-    static void register(TestRegion region, VersionId version) {
+    public static void register(TestRegion region, VersionId version) {
         region.propose(Town.OPERATOR, Town.version(version));
         for (var place : List.of(Town.AP, Town.EU)) {
             region.propose(Town.node(place), new Command.ConfirmArtifacts(Town.DIGITS, version, place));
         }
     }
 
-    static void agreeOnPoliciesThatAskForApproval(TestRegion region) {
+    public static void agreeOnPoliciesThatAskForApproval(TestRegion region) {
         region.propose(Town.ADMIN, Papers.global());
         Town.REGIONS.forEach(place -> region.propose(Town.agent(place), Papers.policy(place)));
         region.propose(Town.CONTROLLER, new Command.AssembleCandidate(1, 600_000));
@@ -82,7 +82,7 @@ final class Moves {
      *
      * @param scope its regions, as JSON
      */
-    static String rollOut(TestRegion region, VersionId version, String scope, Region place, int step) {
+    public static String rollOut(TestRegion region, VersionId version, String scope, Region place, int step) {
         String id = region.as(Town.OPERATOR).post("/v1/rollouts",
                 "{\"model\":\"digits\",\"version\":\"" + version + "\",\"regions\":" + scope + "}").json()
                 .getString("id");

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Anonymous;
 import io.althing.http.Settings;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
 import java.util.stream.Stream;

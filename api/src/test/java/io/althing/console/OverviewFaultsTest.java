@@ -2,8 +2,8 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,22 +1,24 @@
 package io.althing.console;
 
-import io.althing.registry.Region;
+import io.althing.console.layout.PageLayout;
+import io.althing.console.rollout.PastRollouts;
 import io.althing.registry.Town;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 
 /** The overview of a town, as an operator in ap-south sees it. */
-abstract class OverviewSetUp {
-    Town town = Town.serving();
+public abstract class OverviewSetUp {
+    public Town town = Town.serving();
     final PastRollouts past = new PastRollouts();
-    final PageLayout layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
+    public final PageLayout layout = new PageLayout("Overview", "", Town.AP, Town.OPERATOR, Optional.empty(), true,
             List.of());
 
-    Overview overview() {
+    public Overview overview() {
         return Overview.of(town.state(), Optional.empty(), layout, past);
     }
 
-    List<String> needs() {
+    public List<String> needs() {
         return overview().needs().stream().map(Overview.Need::words).toList();
     }
 

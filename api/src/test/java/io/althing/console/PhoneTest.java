@@ -3,13 +3,13 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Blob;
-import io.althing.registry.Command;
-import io.althing.registry.JournalRef;
 import io.althing.registry.Papers;
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.region.JournalRef;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import io.althing.resource.TestRegion;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,16 +2,18 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.console.PolicyLanguage.Reading;
-import io.althing.registry.Actor;
-import io.althing.registry.Blob;
-import io.althing.registry.Command;
-import io.althing.registry.GlobalPolicy;
+import io.althing.console.policy.PolicyCheck;
+import io.althing.console.policy.PolicyLanguage.Reading;
+import io.althing.console.policy.StoredPolicies;
 import io.althing.registry.Papers;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Region;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,11 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Actor;
-import io.althing.registry.RolloutId;
+import io.althing.console.layout.PageLayout;
+import io.althing.console.rollout.RolloutPage;
 import io.althing.registry.Town;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.values.Sha256;
 import io.althing.resource.TestRegion;
 import java.nio.file.Files;
 import java.nio.file.Path;

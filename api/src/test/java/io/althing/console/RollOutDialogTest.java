@@ -3,11 +3,11 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.VersionId;
 import io.althing.resource.TestRegion;
 import java.nio.file.Path;
 import java.util.Locale;

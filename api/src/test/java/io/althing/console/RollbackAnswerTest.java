@@ -2,9 +2,9 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.VersionId;
 import io.althing.resource.TestRegion;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;

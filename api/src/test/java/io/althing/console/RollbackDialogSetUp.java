@@ -3,11 +3,11 @@ package io.althing.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Command;
-import io.althing.registry.Region;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.althing.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

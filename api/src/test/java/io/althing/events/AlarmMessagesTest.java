@@ -6,8 +6,8 @@ import static io.althing.registry.Town.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Alarm;
-import io.althing.registry.Event;
 import io.althing.registry.Town;
+import io.althing.registry.command.Event;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

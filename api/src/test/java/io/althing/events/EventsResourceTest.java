@@ -3,9 +3,9 @@ package io.althing.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Command;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Sha256;
 import io.althing.resource.TestRegion;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;

@@ -3,14 +3,14 @@ package io.althing.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Event;
 import io.althing.registry.Papers;
-import io.althing.registry.Region;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.audit.entry.RolloutSubjects;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Applied;
-import io.althing.registry.EntryLinks;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.command.EntryLinks;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.Sha256;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.http.TraceContext;
 import io.althing.registry.Cause;
-import io.althing.registry.Event;
-import io.althing.registry.Origin;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.command.Event;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

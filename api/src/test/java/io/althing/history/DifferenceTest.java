@@ -3,13 +3,13 @@ package io.althing.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.page.FieldChange;
-import io.althing.registry.Command;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

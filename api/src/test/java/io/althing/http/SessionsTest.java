@@ -2,7 +2,7 @@ package io.althing.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;

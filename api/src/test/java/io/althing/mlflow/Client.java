@@ -2,7 +2,7 @@ package io.althing.mlflow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.althing.resource.Reply;
 import io.althing.resource.TestRegion;
 import io.vertx.core.json.JsonObject;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.althing.keys.SealingKeys;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Subscription;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.access.Subscription;
+import io.althing.registry.command.CatalogCommand;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import io.vertx.core.json.JsonObject;

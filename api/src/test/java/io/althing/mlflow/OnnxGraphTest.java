@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import io.althing.registry.IoSchema;
+import io.althing.registry.artifact.IoSchema;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

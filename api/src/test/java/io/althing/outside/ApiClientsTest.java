@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.http.Settings;
-import io.althing.registry.Blob;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.resource.Reply;
 import io.althing.resource.TestRegion;
 import java.net.InetAddress;

@@ -2,17 +2,17 @@ package io.althing.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Actor;
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.PolicySet;
-import io.althing.registry.RegionPolicy.Step;
 import io.althing.registry.RollbackVote;
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

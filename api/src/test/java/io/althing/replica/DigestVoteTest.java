@@ -3,8 +3,8 @@ package io.althing.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.audit.json.CanonicalJson;
-import io.althing.registry.NodeId;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Sha256;
 import io.althing.replica.DigestVote.Verdict;
 import io.althing.store.DigestMark;
 import java.util.List;

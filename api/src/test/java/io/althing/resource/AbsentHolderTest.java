@@ -3,9 +3,9 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Command;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.VersionId;
 import io.althing.store.RegistryStore;
 import io.althing.store.StoreStatus;
 import java.nio.file.Path;

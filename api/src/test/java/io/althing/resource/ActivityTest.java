@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Activity;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Proposal;
 import io.althing.registry.Town;
+import io.althing.registry.command.Activity;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.ModelName;
+import io.althing.resource.cluster.StateResource;
 import io.althing.store.ActivityLog;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Receipt;

@@ -3,9 +3,9 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.artifacts.ArtifactSweep;
-import io.althing.registry.Blob;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Sha256;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;

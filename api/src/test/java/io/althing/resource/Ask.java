@@ -2,7 +2,7 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,9 +2,9 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;

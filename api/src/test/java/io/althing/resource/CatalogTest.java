@@ -4,12 +4,12 @@ import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Lineage;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Sha256;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Contract;
 import io.althing.http.Problem;
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

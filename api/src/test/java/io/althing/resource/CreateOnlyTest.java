@@ -3,11 +3,11 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.RecordJson;
-import io.althing.registry.Blob;
-import io.althing.registry.Command;
-import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Papers;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.values.Blob;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,9 +2,10 @@ package io.althing.resource;
 
 import io.althing.raft.formation.HostPort;
 import io.althing.raft.formation.Member;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.resource.cluster.Membership;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

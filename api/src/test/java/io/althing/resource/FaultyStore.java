@@ -1,8 +1,8 @@
 package io.althing.resource;
 
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Proposal;
 import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Read;

@@ -3,12 +3,13 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.Papers;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.resource.cluster.StateResource;
 import io.althing.security.Authenticator;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.security.ClusterTokens;

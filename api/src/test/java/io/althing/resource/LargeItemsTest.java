@@ -2,14 +2,14 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
-import io.althing.registry.IoSchema;
 import io.althing.registry.Lineage;
-import io.althing.registry.ModelName;
-import io.althing.registry.Origin;
 import io.althing.registry.TagText;
 import io.althing.registry.Town;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;

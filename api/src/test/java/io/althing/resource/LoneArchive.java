@@ -1,6 +1,7 @@
 package io.althing.resource;
 
 import io.althing.audit.Tile;
+import io.althing.resource.audit.Archive;
 import io.althing.store.AuditArchive;
 import io.althing.store.AuditReader;
 import java.nio.file.Path;

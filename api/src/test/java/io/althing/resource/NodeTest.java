@@ -3,11 +3,12 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Command;
-import io.althing.registry.NodeId;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
+import io.althing.resource.cluster.Membership;
 import io.althing.store.ColdStoreFault;
 import io.althing.store.StoreFailure;
 import io.althing.store.StoreStatus;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
 import io.althing.raft.RaftTestCluster;
-import io.althing.registry.Command;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
 import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Read;

@@ -1,12 +1,12 @@
 package io.althing.resource;
 
-import io.althing.registry.Blob;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Cause;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Told;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Told;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.ParameterizedType;

@@ -2,9 +2,9 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Sha256;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
 import io.althing.registry.Town;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

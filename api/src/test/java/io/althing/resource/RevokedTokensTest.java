@@ -3,9 +3,10 @@ package io.althing.resource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.http.Settings;
-import io.althing.registry.Command;
-import io.althing.registry.Sha256;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Sha256;
+import io.althing.resource.cluster.StateResource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

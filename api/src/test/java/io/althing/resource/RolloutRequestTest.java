@@ -2,8 +2,8 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

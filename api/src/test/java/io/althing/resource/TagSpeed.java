@@ -2,8 +2,8 @@ package io.althing.resource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;

@@ -16,13 +16,16 @@ import io.althing.http.Wire;
 import io.althing.keys.SealingKeys;
 import io.althing.mlflow.MlflowResource;
 import io.althing.mlflow.TrustedSources;
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
-import io.althing.registry.Region;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.resource.artifact.ArtifactServices;
+import io.althing.resource.audit.AuditServices;
+import io.althing.resource.cluster.ReplicationGroup;
 import io.althing.search.AuditIndex;
 import io.althing.search.StateSubjects;
 import io.althing.security.Authenticator;
@@ -30,10 +33,10 @@ import io.althing.security.ClusterTokens;
 import io.althing.security.RevocableTokens;
 import io.althing.security.TokenEntry;
 import io.althing.store.ActivityLog;
-import io.althing.store.MemoryKeyValue;
 import io.althing.store.MemoryStore;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
+import io.althing.store.kv.MemoryKeyValue;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -60,11 +63,12 @@ public final class TestRegion implements AutoCloseable {
     public static final NodeId NODE = new NodeId("node-eu-west");
 
     /** A service that may do what an operator may. */
-    static final Actor ROBOT = new Actor("robot", Actor.Kind.SERVICE, Optional.empty(), List.of(Actor.Role.OPERATOR),
+    public static final Actor ROBOT = new Actor("robot", Actor.Kind.SERVICE, Optional.empty(),
+            List.of(Actor.Role.OPERATOR),
             "token", Optional.empty());
 
     /** Reads, and changes nothing. */
-    static final Actor VIEWER = new Actor("vera", Actor.Kind.PERSON, Optional.empty(), List.of(), "token",
+    public static final Actor VIEWER = new Actor("vera", Actor.Kind.PERSON, Optional.empty(), List.of(), "token",
             Optional.empty());
     /** Everybody who has a token from people. */
     static final List<Actor> CALLERS = Stream.concat(
@@ -113,7 +117,8 @@ public final class TestRegion implements AutoCloseable {
         return start(data, view, settings, ROOM, NOBODY);
     }
 
-    static TestRegion start(Path data, UnaryOperator<RegistryStore> view, Settings settings, Authenticator signOn) {
+    public static TestRegion start(Path data, UnaryOperator<RegistryStore> view, Settings settings,
+            Authenticator signOn) {
         return start(data, view, settings, ROOM, signOn);
     }
 

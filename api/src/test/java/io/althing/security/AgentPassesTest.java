@@ -3,12 +3,12 @@ package io.althing.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.keys.SigningKey;
-import io.althing.registry.AgentPass;
-import io.althing.registry.Command;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Signature;
 import io.althing.registry.Town;
+import io.althing.registry.access.AgentPass;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Signature;
 import io.althing.resource.TestRegion;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.store.Consistency;

@@ -3,7 +3,7 @@ package io.althing.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.raft.RaftTestCluster;
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.web.Http;
 import java.net.URI;

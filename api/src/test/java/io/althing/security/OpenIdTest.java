@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.althing.security.Authenticator.Judgement;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

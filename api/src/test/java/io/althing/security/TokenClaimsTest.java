@@ -13,7 +13,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.althing.registry.Actor;
+import io.althing.registry.values.Actor;
 import io.althing.security.IdentityProvider.Published;
 import java.net.URI;
 import java.time.Instant;

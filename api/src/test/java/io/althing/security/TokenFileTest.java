@@ -3,8 +3,8 @@ package io.althing.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Region;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
 import io.althing.security.Authenticator.Judgement;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -60,7 +60,7 @@ class DirectionTest {
 
     @ArchTest
     static final ArchRule rocksdb_has_one_home = noClasses().that().resideOutsideOfPackage("io.althing.rocks..").and()
-            .doNotHaveFullyQualifiedName("io.althing.raft.LogStorageOptions").should().dependOnClassesThat()
+            .doNotHaveFullyQualifiedName("io.althing.raft.log.LogStorageOptions").should().dependOnClassesThat()
             .resideInAPackage("org.rocksdb..");
 
     @ArchTest

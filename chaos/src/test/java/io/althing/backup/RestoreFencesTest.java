@@ -2,16 +2,16 @@ package io.althing.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.node.ConfigException;
-import io.althing.registry.AgentReport;
-import io.althing.registry.Command;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
+import io.althing.node.process.ConfigException;
 import io.althing.registry.Papers;
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.region.AgentReport;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.FenceStore;
 import java.io.IOException;
 import java.nio.file.Path;

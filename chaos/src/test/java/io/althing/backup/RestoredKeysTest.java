@@ -3,12 +3,12 @@ package io.althing.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.files.Trees;
-import io.althing.node.KeyFiles;
-import io.althing.registry.Command;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
+import io.althing.node.config.KeyFiles;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

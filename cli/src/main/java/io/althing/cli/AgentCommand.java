@@ -1,9 +1,9 @@
 package io.althing.cli;
 
-import io.althing.node.AgentConfig;
 import io.althing.node.AgentMain;
-import io.althing.node.ConfigException;
-import io.althing.node.LogSetup;
+import io.althing.node.config.AgentConfig;
+import io.althing.node.process.ConfigException;
+import io.althing.node.process.LogSetup;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,17 +1,39 @@
 package io.althing.cli;
 
+import io.althing.cli.access.ContextCommands;
+import io.althing.cli.access.TokenCommands;
+import io.althing.cli.artifact.ArtifactCommands;
 import io.althing.cli.audit.AuditCommand;
+import io.althing.cli.backup.BackupCommands;
+import io.althing.cli.backup.RecoverCommand;
+import io.althing.cli.backup.RestoreCommand;
 import io.althing.cli.canary.CanaryCommands;
+import io.althing.cli.catalog.AliasCommands;
+import io.althing.cli.catalog.FeatureCommands;
+import io.althing.cli.catalog.ModelCommands;
+import io.althing.cli.catalog.SegmentCommands;
+import io.althing.cli.catalog.VersionCommands;
+import io.althing.cli.cluster.CertsCommands;
+import io.althing.cli.cluster.ClusterCommands;
+import io.althing.cli.cluster.RegionCommands;
 import io.althing.cli.logs.LogsCommand;
 import io.althing.cli.mlflow.MoveCommands;
 import io.althing.cli.options.ProgramErrors;
+import io.althing.cli.policy.PolicyCommands;
+import io.althing.cli.rollout.AlarmCommands;
+import io.althing.cli.rollout.FreezeCommand;
+import io.althing.cli.rollout.RollbackCommand;
+import io.althing.cli.rollout.RolloutCommands;
+import io.althing.cli.rollout.StatusCommand;
+import io.althing.cli.rollout.UnfreezeCommand;
+import io.althing.cli.rollout.VoteCommands;
 import io.althing.client.ExitCode;
 import io.althing.client.TerminalWriter;
 import io.althing.client.UserError;
-import io.althing.node.Build;
-import io.althing.node.ConfigException;
-import io.althing.node.ProcessExit;
-import io.althing.node.StartupChecks;
+import io.althing.node.process.Build;
+import io.althing.node.process.ConfigException;
+import io.althing.node.process.ProcessExit;
+import io.althing.node.process.StartupChecks;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.reflect.Method;
@@ -97,7 +119,7 @@ public final class Althing {
      * The command line as far as these arguments need it: one command if they begin with its name, else all. Constructing all of them
      * takes longer than most of them run.
      */
-    static CommandLine commandLine(Iterable<CommandGroup> more, String... args) {
+    public static CommandLine commandLine(Iterable<CommandGroup> more, String... args) {
         CommandLine top = new CommandLine(new Althing());
         Predicate<String> needed = needed(more, args);
         OWN.stream().filter(command -> needed.test(name(command)))

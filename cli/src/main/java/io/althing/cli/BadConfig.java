@@ -2,7 +2,7 @@ package io.althing.cli;
 
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
-import io.althing.node.ConfigException;
+import io.althing.node.process.ConfigException;
 import org.slf4j.LoggerFactory;
 
 /** How a node or an agent ends whose configuration cannot be read. */

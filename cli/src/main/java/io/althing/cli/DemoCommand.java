@@ -1,5 +1,6 @@
 package io.althing.cli;
 
+import io.althing.cli.view.NamedDirectory;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
@@ -8,9 +9,9 @@ import io.althing.demo.step.Console;
 import io.althing.files.Trees;
 import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
-import io.althing.node.ConfigException;
-import io.althing.node.DataLock;
-import io.althing.node.GenesisFiles;
+import io.althing.node.process.ConfigException;
+import io.althing.node.process.DataLock;
+import io.althing.node.trust.GenesisFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package io.althing.cli;
 
-import io.althing.registry.AliasName;
 import io.althing.registry.Dependency;
-import io.althing.registry.FreezeId;
-import io.althing.registry.ModelName;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.AliasName;
+import io.althing.registry.values.FreezeId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;

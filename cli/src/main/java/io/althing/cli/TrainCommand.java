@@ -1,5 +1,6 @@
 package io.althing.cli;
 
+import io.althing.cli.view.NamedDirectory;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.Endpoints;
@@ -14,12 +15,12 @@ import io.althing.local.ClusterFiles;
 import io.althing.local.GlobalPolicyProposal;
 import io.althing.local.LocalCluster;
 import io.althing.local.Ports;
-import io.althing.node.AgentConfig;
 import io.althing.node.AgentMain;
-import io.althing.node.ConfigException;
-import io.althing.node.NodeConfig;
 import io.althing.node.NodeMain;
-import io.althing.registry.Region;
+import io.althing.node.config.AgentConfig;
+import io.althing.node.config.NodeConfig;
+import io.althing.node.process.ConfigException;
+import io.althing.registry.values.Region;
 import io.althing.relay.RegionLinks;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -31,9 +32,9 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine;
 
 /**
  * {@code althing train}: the nodes and agents of `up` in this process, with requests and commands against them, from start to end. The

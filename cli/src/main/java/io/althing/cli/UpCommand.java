@@ -1,6 +1,8 @@
 package io.althing.cli;
 
 import io.althing.cli.options.ClusterOptions;
+import io.althing.cli.policy.PolicyDiff;
+import io.althing.cli.view.NamedDirectory;
 import io.althing.client.ApiClient;
 import io.althing.client.Contexts;
 import io.althing.client.ExitCode;
@@ -16,12 +18,12 @@ import io.althing.demo.step.Console;
 import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
 import io.althing.local.Ports;
-import io.althing.node.Build;
+import io.althing.node.process.Build;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.Rollout;
 import io.althing.registry.Rollout.State;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

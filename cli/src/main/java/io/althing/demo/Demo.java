@@ -23,14 +23,14 @@ import io.althing.demo.step.TrainModels;
 import io.althing.demo.traffic.Traffic;
 import io.althing.demo.traffic.TrafficLog;
 import io.althing.local.LocalCluster;
-import io.althing.node.Build;
+import io.althing.node.process.Build;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs the story on a cluster of its own and writes the report. */
 public final class Demo {

@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.answer.RolloutStatus;
+import io.althing.cli.rollout.RolloutResult;
 import io.althing.client.ExitCode;
 import io.althing.local.Processes;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.althing.audit.proof.AuditLog;
 import io.althing.cli.AuditCommandsTest.Site;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

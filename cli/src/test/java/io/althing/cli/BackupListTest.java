@@ -6,7 +6,7 @@ import io.althing.backup.Manifest;
 import io.althing.backup.NamedFile;
 import io.althing.client.ExitCode;
 import io.althing.codec.RecordJson;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

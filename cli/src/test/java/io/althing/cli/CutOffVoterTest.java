@@ -3,8 +3,8 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.local.ClusterHome;
-import io.althing.node.NodeConfig;
-import io.althing.registry.NodeId;
+import io.althing.node.config.NodeConfig;
+import io.althing.registry.values.NodeId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.althing.client.ArtifactFile;
 import io.althing.client.Tokens;
 import io.althing.local.ClusterHome;
 import io.althing.local.Ports;
-import io.althing.node.DataLock;
+import io.althing.node.process.DataLock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -16,15 +16,15 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /** A region's API that gives fixed answers and remembers what it was asked. An answer names only the fields that matter: see {@link WholeAnswers}. */
-final class FakeRegion implements AutoCloseable {
+public final class FakeRegion implements AutoCloseable {
     /** The connection ends without one. */
     static final int NO_ANSWER = 0;
     /** An event stream that stays open and says nothing. */
-    static final int SILENT_STREAM = 1;
+    public static final int SILENT_STREAM = 1;
     /** A body that comes without a content type, as a proxy's may. */
-    static final String UNTYPED = "of a proxy";
+    public static final String UNTYPED = "of a proxy";
     /** Neither a body nor a content type. */
-    static final String BLANK = "blank";
+    public static final String BLANK = "blank";
     /** What a client asks since this region does not name itself; not remembered unless it has an answer. */
     static final String NO_ROUTE = "GET /v1/no-such-route";
     private static final int KEPT = 1 << 16;
@@ -32,24 +32,24 @@ final class FakeRegion implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Reply> replies = new ConcurrentHashMap<>();
     private final Map<String, Reply> once = new ConcurrentHashMap<>();
-    final Queue<Asked> asked = new ConcurrentLinkedQueue<>();
-    final String name;
+    public final Queue<Asked> asked = new ConcurrentLinkedQueue<>();
+    public final String name;
     /** How old it says its answers are. */
-    volatile long stalenessMillis;
+    public volatile long stalenessMillis;
     volatile long retryAfterSeconds;
-    volatile Delay beforeAnswer = () -> {};
+    public volatile Delay beforeAnswer = () -> {};
 
     /** One request as it came. */
-    record Asked(String line, String key, String ifMatch, String authorization, String lastEvent,
+    public record Asked(String line, String key, String ifMatch, String authorization, String lastEvent,
             String deadline, String body) {}
 
-    interface Delay {
+    public interface Delay {
         void pass() throws InterruptedException;
     }
 
     private record Reply(int status, String json) {}
 
-    FakeRegion(String name) throws IOException {
+    public FakeRegion(String name) throws IOException {
         this.name = name;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handle);
@@ -57,24 +57,24 @@ final class FakeRegion implements AutoCloseable {
         answer("GET /v1/audit/archive", 200, "{\"cold\": 0}");
     }
 
-    FakeRegion answer(String line, int status, String json) {
+    public FakeRegion answer(String line, int status, String json) {
         replies.put(line, new Reply(status, json));
         return this;
     }
 
     /** What the next such request gets, before the answers that stay. */
-    FakeRegion answerOnce(String line, int status, String json) {
+    public FakeRegion answerOnce(String line, int status, String json) {
         once.put(line, new Reply(status, json));
         return this;
     }
 
     /** A cluster of these regions. */
-    static Endpoints endpoints(FakeRegion... regions) {
+    public static Endpoints endpoints(FakeRegion... regions) {
         return new Endpoints("test", Stream.of(regions).map(FakeRegion::endpoint).toList(), Optional.empty(),
                 Optional.empty());
     }
 
-    Endpoints.RegionEndpoint endpoint() {
+    public Endpoints.RegionEndpoint endpoint() {
         URI base = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
         return new Endpoints.RegionEndpoint(name, base, base, Optional.empty(), 0, 0);
     }

@@ -9,7 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.althing.client.Endpoints;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
-import io.althing.node.ConfigException;
+import io.althing.node.process.ConfigException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

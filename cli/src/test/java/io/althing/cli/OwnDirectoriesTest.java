@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.althing.client.ExitCode;
 import io.althing.client.GitIgnore;
-import io.althing.node.ConfigException;
-import io.althing.node.DataLock;
-import io.althing.node.GenesisFiles;
+import io.althing.node.process.ConfigException;
+import io.althing.node.process.DataLock;
+import io.althing.node.trust.GenesisFiles;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

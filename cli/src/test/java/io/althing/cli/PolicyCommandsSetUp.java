@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.ActivePolicies;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -20,17 +20,17 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A region that answers with the shipped policies as the active ones. */
-abstract class PolicyCommandsSetUp {
-    static final Path POLICIES = Path.of("../deploy/policies");
+public abstract class PolicyCommandsSetUp {
+    public static final Path POLICIES = Path.of("../deploy/policies");
 
     @TempDir
-    Path dir = Path.of("");
+    public Path dir = Path.of("");
     @AutoClose
-    final FakeRegion us;
-    final StringWriter out = new StringWriter();
-    final StringWriter err = new StringWriter();
+    public final FakeRegion us;
+    public final StringWriter out = new StringWriter();
+    public final StringWriter err = new StringWriter();
 
-    PolicyCommandsSetUp() throws IOException {
+    public PolicyCommandsSetUp() throws IOException {
         us = new FakeRegion("us-east");
     }
 
@@ -53,7 +53,7 @@ abstract class PolicyCommandsSetUp {
         return ((PolicyFile.Result.ForRegion) PolicyFile.read(POLICIES.resolve(name + ".yaml"))).policy();
     }
 
-    static GlobalPolicy global() {
+    public static GlobalPolicy global() {
         return ((PolicyFile.Result.ForAll) PolicyFile.read(POLICIES.resolve("global.yaml"))).policy();
     }
 
@@ -63,20 +63,20 @@ abstract class PolicyCommandsSetUp {
         return line.execute(args);
     }
 
-    int ask(String... args) {
+    public int ask(String... args) {
         String[] all = java.util.Arrays.copyOf(args, args.length + 2);
         all[args.length] = "--target";
         all[args.length + 1] = dir.resolve("endpoints.json").toString();
         return run(all);
     }
 
-    String edited(String name, String from, String to) throws IOException {
+    public String edited(String name, String from, String to) throws IOException {
         String text = Files.readString(POLICIES.resolve(name));
         assertThat(text).contains(from);
         return Files.writeString(dir.resolve(name), text.replace(from, to)).toString();
     }
 
-    void isActive(ActivePolicies active) {
+    public void isActive(ActivePolicies active) {
         us.answer("GET /v1/policy-sets/active", 200,
                 new String(new RecordJson().write(ActivePolicies.class, active), StandardCharsets.UTF_8));
     }

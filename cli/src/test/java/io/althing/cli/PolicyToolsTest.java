@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.client.ExitCode;
 import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.ActivePolicies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.althing.cli;
 
+import io.althing.cli.policy.PolicyWatch;
 import io.althing.client.ApiClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,15 +12,15 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-abstract class PolicyWatchSetUp {
-    static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
-    static final String STARTED = "{\"id\":\"01JAAAAAAAAAAAAAAAAAAAAAAA\"}";
+public abstract class PolicyWatchSetUp {
+    public static final String ROLLOUTS = "GET /v1/rollouts?consistency=linearizable&model=digits";
+    public static final String STARTED = "{\"id\":\"01JAAAAAAAAAAAAAAAAAAAAAAA\"}";
 
     @TempDir
-    Path dir = Path.of("");
+    public Path dir = Path.of("");
     @AutoClose
-    FakeRegion us;
-    final List<String> said = new ArrayList<>();
+    public FakeRegion us;
+    public final List<String> said = new ArrayList<>();
 
     @BeforeEach
     void start() throws IOException {
@@ -28,24 +29,24 @@ abstract class PolicyWatchSetUp {
                 .answer(ROLLOUTS, 200, "{\"items\":[]}");
     }
 
-    PolicyWatch watch() {
+    public PolicyWatch watch() {
         return watch(dir);
     }
 
-    PolicyWatch watch(Path directory) {
+    public PolicyWatch watch(Path directory) {
         var endpoints = FakeRegion.endpoints(us);
         ApiClient client = ApiClient.of(endpoints, Optional.of("secret"));
         return new PolicyWatch(directory, () -> client, InstantSource.system(),
                 line -> said.add(WholeAnswers.shortIds(line)));
     }
 
-    static void look(PolicyWatch watch, int times) {
+    public static void look(PolicyWatch watch, int times) {
         for (int i = 0; i < times; i++) {
             watch.look();
         }
     }
 
-    long sent(String line) {
+    public long sent(String line) {
         return us.asked.stream().filter(asked -> asked.line().equals(line)).count();
     }
 }

@@ -3,6 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.cli.options.FollowedEndpoints;
+import io.althing.cli.rollout.ExitCodesTest;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ArtifactFile;

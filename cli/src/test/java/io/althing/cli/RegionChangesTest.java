@@ -3,8 +3,8 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.local.ClusterHome;
-import io.althing.node.KeyFiles;
-import io.althing.node.TrustChange;
+import io.althing.node.config.KeyFiles;
+import io.althing.node.trust.TrustChange;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

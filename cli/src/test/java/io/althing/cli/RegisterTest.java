@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.althing.canary.ReferenceProfile;
-import io.althing.canary.ReferenceSketch;
+import io.althing.canary.drift.ReferenceProfile;
+import io.althing.canary.drift.ReferenceSketch;
 import io.althing.client.ArtifactFile;
 import io.althing.client.ExitCode;
 import io.althing.client.Tokens;

@@ -3,7 +3,7 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ExitCode;
-import io.althing.node.Build;
+import io.althing.node.process.Build;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

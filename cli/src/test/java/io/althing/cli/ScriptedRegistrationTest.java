@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ArtifactFile;
 import io.althing.client.JsonNodes;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import io.althing.demo.digits.TrainedVersion;
 import io.althing.demo.step.RegisterVersions;
 import io.althing.demo.step.Rollouts;
 import io.althing.local.ClusterFiles;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

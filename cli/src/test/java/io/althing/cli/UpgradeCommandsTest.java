@@ -2,7 +2,7 @@ package io.althing.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.node.Build;
+import io.althing.node.process.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,9 @@
 package io.althing.cli;
 
-import static io.althing.cli.ExitCodesTest.ID;
+import static io.althing.cli.rollout.ExitCodesTest.ID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.cli.rollout.ExitCodesTest;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;

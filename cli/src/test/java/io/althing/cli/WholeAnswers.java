@@ -20,43 +20,45 @@ import io.althing.answer.UploadStatus;
 import io.althing.answer.VersionStatus;
 import io.althing.answer.VoteStatus;
 import io.althing.audit.json.CanonicalJson;
+import io.althing.cli.rollout.ExitCodesTest;
+import io.althing.cli.view.Views;
 import io.althing.client.Answers;
 import io.althing.client.JsonNodes;
 import io.althing.codec.RecordJson;
 import io.althing.registry.Alarm;
-import io.althing.registry.Alias;
-import io.althing.registry.AliasName;
-import io.althing.registry.Artifact;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Cause;
-import io.althing.registry.Event;
 import io.althing.registry.Freeze;
-import io.althing.registry.FreezeId;
-import io.althing.registry.GlobalPolicy;
 import io.althing.registry.GlobalPolicyFile;
-import io.althing.registry.IoSchema;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.NodeId;
-import io.althing.registry.PolicySet;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
-import io.althing.registry.RevokedToken;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
 import io.althing.registry.Rollout.State;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Segment;
-import io.althing.registry.Sha256;
-import io.althing.registry.Signature;
-import io.althing.registry.Tag;
-import io.althing.registry.Told;
-import io.althing.registry.VersionId;
+import io.althing.registry.access.RevokedToken;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.catalog.Alias;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.command.Event;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.ActivePolicies;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.AliasName;
+import io.althing.registry.values.FreezeId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.Told;
+import io.althing.registry.values.VersionId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;
@@ -131,12 +133,12 @@ public final class WholeAnswers {
     private WholeAnswers() {}
 
     /** A test may write an id or a digest without its leading zeros. This takes them from those in a text. */
-    static String shortIds(String text) {
+    public static String shortIds(String text) {
         return text.replaceAll("\\b0{20,}+(?=[0-9A-Za-f]{1,6}\\b)", "");
     }
 
     /** The record that has these fields. */
-    static <T> T of(Class<T> type, String fields) {
+    public static <T> T of(Class<T> type, String fields) {
         try {
             return Answers.read(type, whole(type, JsonNodes.mapper().readTree(fields), USUAL));
         } catch (IOException e) {

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.local.Processes.Running;
-import io.althing.node.GenesisFiles;
-import io.althing.node.KeyFiles;
-import io.althing.registry.Region;
+import io.althing.node.config.KeyFiles;
+import io.althing.node.trust.GenesisFiles;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.althing.client.ApiRequest;
 import io.althing.client.Tokens;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

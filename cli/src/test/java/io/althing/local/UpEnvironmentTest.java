@@ -3,7 +3,7 @@ package io.althing.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.local.Processes.Running;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

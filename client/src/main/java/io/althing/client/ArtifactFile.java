@@ -1,7 +1,7 @@
 package io.althing.client;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

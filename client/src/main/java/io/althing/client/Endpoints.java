@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.althing.files.EditedText;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import io.althing.web.NodeTrust;
 import java.io.IOException;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package io.althing.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.registry.Event;
+import io.althing.registry.command.Event;
 import io.althing.web.EventSource;
 import io.althing.web.Peers;
 import java.io.IOException;

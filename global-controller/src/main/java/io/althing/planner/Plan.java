@@ -1,6 +1,6 @@
 package io.althing.planner;
 
-import io.althing.registry.Command;
+import io.althing.registry.command.Command;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.althing.planner;
 
-import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicyFile;
-import io.althing.registry.PolicyState;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.PolicyState;
 import java.util.Optional;
 import java.util.stream.LongStream;
 

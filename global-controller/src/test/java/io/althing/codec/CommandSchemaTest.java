@@ -2,12 +2,12 @@ package io.althing.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
-import io.althing.registry.Proposal;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.NodeId;
 import java.lang.reflect.Field;
 import java.util.Optional;
 import java.util.TreeSet;

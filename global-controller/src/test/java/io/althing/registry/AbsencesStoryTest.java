@@ -11,7 +11,11 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Regions;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,14 @@ import static io.althing.registry.Town.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Alarm.Metric;
+import io.althing.registry.command.AcceptAlarms;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.ReportAlarm;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

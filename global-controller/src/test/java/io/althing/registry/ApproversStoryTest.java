@@ -2,8 +2,13 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

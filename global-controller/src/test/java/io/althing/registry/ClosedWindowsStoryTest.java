@@ -2,6 +2,12 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

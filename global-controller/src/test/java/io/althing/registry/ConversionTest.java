@@ -2,7 +2,11 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Conversion;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,10 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.Optional;
 
 abstract class EmergencySetUp {

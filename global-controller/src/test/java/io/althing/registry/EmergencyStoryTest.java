@@ -2,6 +2,14 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

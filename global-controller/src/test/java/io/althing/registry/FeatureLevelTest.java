@@ -2,6 +2,7 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,11 @@ import static io.althing.registry.Town.V1;
 import static io.althing.registry.Town.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
 import io.althing.registry.rules.GovernedAlias;
+import io.althing.registry.values.AliasName;
+import io.althing.registry.values.VersionId;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

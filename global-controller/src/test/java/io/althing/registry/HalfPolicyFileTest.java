@@ -2,6 +2,10 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Blob;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

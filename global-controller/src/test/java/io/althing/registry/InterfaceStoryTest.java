@@ -2,7 +2,12 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.IoSchema.Tensor;
+import io.althing.registry.artifact.InterfaceChange;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.artifact.IoSchema.Tensor;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,12 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Regions;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,17 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.FreezeRollouts;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.UnfreezeRollouts;
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.values.FreezeId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

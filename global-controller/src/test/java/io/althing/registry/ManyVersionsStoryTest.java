@@ -2,6 +2,9 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.VersionId;
 import org.junit.jupiter.api.Test;
 
 class ManyVersionsStoryTest {

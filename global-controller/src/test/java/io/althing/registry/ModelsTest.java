@@ -2,6 +2,12 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.AliasName;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,14 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegionRollout.Phase;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.region.JournalRef;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

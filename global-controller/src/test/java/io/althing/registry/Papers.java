@@ -1,6 +1,19 @@
 package io.althing.registry;
 
+import io.althing.registry.command.Command;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.Boundary;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.region.AgentReport;
+import io.althing.registry.region.JournalRef;
+import io.althing.registry.region.LocalRollback;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;

@@ -2,6 +2,11 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import org.junit.jupiter.api.Test;
 
 /** What regions may still do while a person has paused a rollout. */

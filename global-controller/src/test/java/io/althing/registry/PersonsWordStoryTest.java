@@ -8,7 +8,13 @@ import static io.althing.registry.Town.US;
 import static io.althing.registry.Town.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -7,7 +7,14 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.catalog.Alias;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
 import io.althing.registry.rules.Pointers;
+import io.althing.registry.values.AliasName;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

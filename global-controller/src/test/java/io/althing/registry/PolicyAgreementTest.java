@@ -2,8 +2,18 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.FieldFault;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.values.GitCommit;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;

@@ -2,8 +2,17 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RegionPolicy.Step;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.policy.Window;
 import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -10,8 +10,17 @@ import static io.althing.registry.Town.V3;
 import static io.althing.registry.Town.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.GlobalPolicy.AbortScope;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.GlobalPolicy.AbortScope;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Regions;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,11 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.rules.Regions;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.RolloutId;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

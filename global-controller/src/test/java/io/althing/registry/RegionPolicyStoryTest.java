@@ -2,9 +2,21 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RegionPolicy.Step;
 import io.althing.registry.RegionRollout.Phase;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.policy.Window;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,17 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Silence;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

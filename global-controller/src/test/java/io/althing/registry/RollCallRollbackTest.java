@@ -3,6 +3,12 @@ package io.althing.registry;
 import static io.althing.registry.Town.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.region.AgentReport;
+import io.althing.registry.region.RegionAgents;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

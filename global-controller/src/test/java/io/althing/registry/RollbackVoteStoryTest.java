@@ -2,9 +2,17 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
 import io.althing.registry.evidence.Dependence;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.region.JournalRef;
 import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.VoteCounting;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;

@@ -9,7 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RolloutOutcome.Kind;
 import io.althing.registry.RolloutOutcome.Result;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.RolloutOutcomes;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

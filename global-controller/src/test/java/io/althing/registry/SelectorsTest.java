@@ -2,8 +2,10 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,15 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.CommandRules;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

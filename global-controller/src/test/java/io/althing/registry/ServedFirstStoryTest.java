@@ -8,9 +8,17 @@ import static io.althing.registry.Town.US;
 import static io.althing.registry.Town.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RegionPolicy.Step;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.policy.Window;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,10 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Event;
+import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,11 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.RolloutId;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -2,8 +2,28 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.command.ReportAlarm;
+import io.althing.registry.command.SignedStatement;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.region.AgentReport;
+import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.RecordText;
+import io.althing.registry.values.Records;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.SignatureCheck;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

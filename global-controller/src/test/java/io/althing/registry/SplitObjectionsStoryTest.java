@@ -5,7 +5,12 @@ import static io.althing.registry.Town.EU;
 import static io.althing.registry.Town.US;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

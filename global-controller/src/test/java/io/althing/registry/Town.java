@@ -2,8 +2,28 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.region.Applied;
+import io.althing.registry.region.Genesis;
 import io.althing.registry.rules.Registry;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.VersionId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,12 @@
 package io.althing.registry;
 
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,7 +2,11 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.rules.VoteCounting;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;

@@ -2,6 +2,8 @@ package io.althing.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

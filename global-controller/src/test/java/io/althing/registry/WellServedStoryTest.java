@@ -12,7 +12,15 @@ import static io.althing.registry.Town.V2;
 import static io.althing.registry.Town.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.command.Command;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.Boundary;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.althing.codec;
 
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 

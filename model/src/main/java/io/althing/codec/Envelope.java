@@ -1,8 +1,8 @@
 package io.althing.codec;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Blob;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.NodeId;
 import java.util.Optional;
 
 /** A proposal with its command still as bytes: what lies in the log. */

@@ -9,7 +9,7 @@ import io.althing.audit.json.Json.JString;
 import io.althing.audit.json.JsonOutput;
 import io.althing.codec.RecordJson.Problem;
 import io.althing.codec.RecordJson.Reading;
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import java.util.function.Function;
 
 /** How values of one type look in JSON. */

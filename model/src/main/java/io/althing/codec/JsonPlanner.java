@@ -1,7 +1,7 @@
 package io.althing.codec;
 
 import io.althing.audit.json.UtcTimes;
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.althing.codec;
 
-import io.althing.registry.Blob;
-import io.althing.registry.Command;
-import io.althing.registry.Proposal;
-import io.althing.registry.Sha256;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.althing.codec.ProtoWire.Mapped;
 import io.althing.codec.ProtoWire.Scalar;
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashMap;

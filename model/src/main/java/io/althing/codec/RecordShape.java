@@ -1,6 +1,6 @@
 package io.althing.codec;
 
-import io.althing.registry.Told;
+import io.althing.registry.values.Told;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;

@@ -1,5 +1,9 @@
 package io.althing.registry;
 
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

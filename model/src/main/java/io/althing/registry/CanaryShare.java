@@ -1,5 +1,9 @@
 package io.althing.registry;
 
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
+
 /**
  * The canary's part of a region's users.
  *

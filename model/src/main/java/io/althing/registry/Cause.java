@@ -1,5 +1,13 @@
 package io.althing.registry;
 
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

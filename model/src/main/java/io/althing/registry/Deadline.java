@@ -1,5 +1,8 @@
 package io.althing.registry;
 
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+
 /**
  * By when something must be settled, or the next tick settles it. Rows are ordered by due time.
  *

@@ -1,5 +1,7 @@
 package io.althing.registry;
 
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.regex.Pattern;
 
 /** A version of a model or of a feature set, written {@code NAME:VERSION}. */

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import io.althing.registry.values.ModelName;
 import java.util.stream.Stream;
 
 /** The ways in which a version needs something. Each has a part of {@link Table#DEPENDENTS}. */

@@ -1,5 +1,8 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+
 /**
  * That a rollout goes on without a region, for a reason that says nothing about its version.
  *

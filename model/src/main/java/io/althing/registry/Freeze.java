@@ -1,5 +1,9 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.FreezeId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,6 +1,12 @@
 package io.althing.registry;
 
 import io.althing.registry.RegistryState.Row;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Told;
 import java.util.Optional;
 
 /**

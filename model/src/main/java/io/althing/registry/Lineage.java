@@ -1,5 +1,8 @@
 package io.althing.registry;
 
+import io.althing.registry.values.MaxSize;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.althing.registry;
 
+import io.althing.registry.catalog.Model;
+import io.althing.registry.values.ModelName;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -14,6 +16,13 @@ import java.util.Optional;
 public record ModelDetails(ModelName model, Optional<String> title, long lastNumber, Instant updatedAt, long edited) {
     /** Names a model in an index. */
     public record Ref(ModelName model) {}
+
+    /** A model's title. Only a name that {@link ModelName#of} can have made has one, so others cost no read. */
+    public static Optional<String> titleOf(RegistryState state, ModelName model) {
+        return ModelName.mayHaveTitle(model.value())
+                ? state.get(Table.MODEL_DETAILS, model.value()).flatMap(ModelDetails::title)
+                : Optional.empty();
+    }
 
     /** The revision that callers see and compare. */
     public long revision(Model of) {

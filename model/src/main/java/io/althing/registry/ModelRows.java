@@ -1,5 +1,9 @@
 package io.althing.registry;
 
+import io.althing.registry.catalog.Alias;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,5 +1,11 @@
 package io.althing.registry;
 
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Told;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,9 @@
 package io.althing.registry;
 
 import io.althing.registry.ModelRows.Head;
+import io.althing.registry.values.Hint;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

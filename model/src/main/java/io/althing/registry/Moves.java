@@ -1,5 +1,7 @@
 package io.althing.registry;
 
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

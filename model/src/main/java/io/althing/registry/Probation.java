@@ -1,5 +1,10 @@
 package io.althing.registry;
 
+import io.althing.registry.policy.Boundary;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,5 +1,8 @@
 package io.althing.registry;
 
+import io.althing.registry.policy.Finding;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,8 @@
 package io.althing.registry;
 
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.values.MaxSize;
 import java.math.BigDecimal;
 import java.util.List;
 

@@ -1,5 +1,8 @@
 package io.althing.registry;
 
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.GitCommit;
+import io.althing.registry.values.Sha256;
 import java.util.Optional;
 
 /**

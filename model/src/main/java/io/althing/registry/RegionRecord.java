@@ -1,5 +1,7 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Told;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,10 @@
 package io.althing.registry;
 
+import io.althing.registry.policy.Finding;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Told;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -1,5 +1,8 @@
 package io.althing.registry;
 
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.util.stream.Collectors;
 
 /**

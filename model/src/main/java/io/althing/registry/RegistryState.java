@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Hint;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

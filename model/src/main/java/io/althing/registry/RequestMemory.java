@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Sha256;
 import java.util.Optional;
 
 /**

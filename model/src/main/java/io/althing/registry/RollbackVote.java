@@ -1,6 +1,13 @@
 package io.althing.registry;
 
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.Told;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,13 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.GitCommit;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Told;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

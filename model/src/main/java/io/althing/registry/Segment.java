@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -46,20 +47,21 @@ public record Segment(ModelName model, String name, String attribute, List<Strin
     }
 
     /** What is wrong with a new segment, whatever the state. */
-    public static Optional<Rejection.InvalidField> fault(CatalogCommand.CreateSegment wanted) {
-        if (!WORD.matcher(wanted.name()).matches()) {
-            return invalid("name", wanted.name(), WORDS);
+    public static Optional<Rejection.InvalidField> fault(ModelName model, String name, String attribute,
+            List<String> values) {
+        if (!WORD.matcher(name).matches()) {
+            return invalid("name", name, WORDS);
         }
-        if (wanted.model().value().length() + wanted.name().length() >= LONGEST_MODEL) {
-            return invalid("name", wanted.name(),
+        if (model.value().length() + name.length() >= LONGEST_MODEL) {
+            return invalid("name", name,
                     "MODEL.SEGMENT may have " + LONGEST_MODEL + " characters; choose a shorter name");
         }
-        if (!WORD.matcher(wanted.attribute()).matches()) {
-            return invalid("attribute", wanted.attribute(), WORDS);
+        if (!WORD.matcher(attribute).matches()) {
+            return invalid("attribute", attribute, WORDS);
         }
-        return wanted.values().isEmpty()
+        return values.isEmpty()
                 ? invalid("values", "", "give at least one value")
-                : wanted.values().stream().filter(VALUE.asMatchPredicate().negate()).findFirst()
+                : values.stream().filter(VALUE.asMatchPredicate().negate()).findFirst()
                         .flatMap(value -> invalid("values", value,
                                 "use 1 to 64 characters without spaces, commas or ="));
     }

@@ -1,5 +1,11 @@
 package io.althing.registry;
 
+import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.althing.registry;
 
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.Optional;
 
 /**

@@ -1,5 +1,6 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Region;
 import java.time.Instant;
 
 /** That a region's feature store serves a version of a feature set, as somebody has declared. */

@@ -1,5 +1,11 @@
 package io.althing.registry;
 
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Records;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,22 @@
 package io.althing.registry;
 
+import io.althing.registry.access.AccessToken;
+import io.althing.registry.access.Delivery;
+import io.althing.registry.access.RevokedToken;
+import io.althing.registry.access.Subscription;
+import io.althing.registry.catalog.Alias;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.catalog.StoredFile;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.region.Heartbeat;
+import io.althing.registry.region.JournalMark;
+import io.althing.registry.region.RegionAgents;
+import io.althing.registry.values.Blob;
 import java.util.List;
 
 /**

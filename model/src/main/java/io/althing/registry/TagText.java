@@ -1,5 +1,8 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.MaxSize;
+import io.althing.registry.values.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +33,7 @@ public record TagText(@MaxSize(250) String key, @MaxSize(TagText.LONGEST) String
         return new Recorded(key, Optional.of(value).filter(inline -> digest.isEmpty()), digest);
     }
 
-    static List<Blob> blobs(List<TagText> tags) {
+    public static List<Blob> blobs(List<TagText> tags) {
         return tags.stream().flatMap(tag -> tag.blob().stream()).toList();
     }
 

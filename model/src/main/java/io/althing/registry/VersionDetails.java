@@ -1,5 +1,11 @@
 package io.althing.registry;
 
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;

@@ -1,5 +1,8 @@
 package io.althing.registry;
 
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.Signature;
 import java.time.Instant;
 
 /**

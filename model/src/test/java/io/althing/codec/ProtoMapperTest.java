@@ -13,7 +13,7 @@ import io.althing.codec.proto.samples.Misfit;
 import io.althing.codec.proto.samples.Owner;
 import io.althing.codec.proto.samples.SampleCommand;
 import io.althing.codec.proto.samples.SetTagOfTomorrow;
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.althing.codec;
 
-import io.althing.registry.Blob;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.althing.codec;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.DynamicMessage;
-import io.althing.registry.Proposal;
+import io.althing.registry.command.Proposal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 

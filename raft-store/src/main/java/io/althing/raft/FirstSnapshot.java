@@ -7,7 +7,7 @@ import io.althing.raft.formation.StartRefused;
 import io.althing.raft.snapshot.SnapshotFiles;
 import io.althing.raft.snapshot.SnapshotManifest;
 import io.althing.store.Applier;
-import io.althing.store.KeyValue;
+import io.althing.store.kv.KeyValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

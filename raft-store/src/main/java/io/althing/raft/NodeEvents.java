@@ -1,5 +1,8 @@
 package io.althing.raft;
 
+import io.althing.raft.machine.FatalError;
+import io.althing.raft.machine.JraftMachine;
+import io.althing.raft.machine.NodeView;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

@@ -1,7 +1,7 @@
 package io.althing.raft;
 
 import io.althing.raft.formation.Member;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import io.althing.raft.formation.Member;
 import io.althing.raft.formation.PeerNames;
+import io.althing.raft.machine.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,12 +7,12 @@ import io.althing.raft.transport.LinkFaults;
 import io.althing.raft.transport.PeerIdentity;
 import io.althing.raft.transport.RaftTransport;
 import io.althing.raft.transport.VertxTransport;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A node's addresses in the transport's words. */
-final class Transports {
+public final class Transports {
     private Transports() {}
 
     static DialMap.Target target(HostPort at) {
@@ -24,7 +24,7 @@ final class Transports {
                 .collect(Collectors.toMap(e -> e.getKey().value(), e -> target(e.getValue())));
     }
 
-    static RaftTransport standard(RaftNodeConfig config, LinkFaults faults) {
+    public static RaftTransport standard(RaftNodeConfig config, LinkFaults faults) {
         PeerIdentity self = new PeerIdentity(config.genesis().clusterId(), config.self().region().value(),
                 config.self().node().value());
         return new VertxTransport(new VertxTransport.Config(target(config.network().listen()),

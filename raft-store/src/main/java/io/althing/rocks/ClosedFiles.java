@@ -1,9 +1,9 @@
 package io.althing.rocks;
 
 import io.althing.files.Trees;
-import io.althing.store.KeyValue.Entry;
-import io.althing.store.KeyValueFault.StateDamaged;
-import io.althing.store.KeyValueView;
+import io.althing.store.kv.KeyValue.Entry;
+import io.althing.store.kv.KeyValueFault.StateDamaged;
+import io.althing.store.kv.KeyValueView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

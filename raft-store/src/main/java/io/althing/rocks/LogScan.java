@@ -1,6 +1,6 @@
 package io.althing.rocks;
 
-import io.althing.store.KeyValueFault.StateDamaged;
+import io.althing.store.kv.KeyValueFault.StateDamaged;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

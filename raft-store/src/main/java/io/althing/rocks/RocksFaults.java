@@ -1,6 +1,6 @@
 package io.althing.rocks;
 
-import io.althing.store.KeyValueFault;
+import io.althing.store.kv.KeyValueFault;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;

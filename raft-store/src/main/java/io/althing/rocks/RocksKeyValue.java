@@ -1,8 +1,8 @@
 package io.althing.rocks;
 
-import io.althing.store.KeyValue;
-import io.althing.store.KeyValueFault;
-import io.althing.store.WriteSet;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueFault;
+import io.althing.store.kv.WriteSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.althing.rocks;
 
-import io.althing.store.KeyValue.Entry;
+import io.althing.store.kv.KeyValue.Entry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.althing.search;
 
 import io.althing.audit.entry.EntryFilter;
 import io.althing.audit.entry.EntryRecord;
-import io.althing.store.KeyValueFault;
+import io.althing.store.kv.KeyValueFault;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.althing.search;
 import io.althing.audit.Tile;
 import io.althing.audit.entry.RolloutSubjects;
 import io.althing.store.AuditReader;
-import io.althing.store.WriteSet;
+import io.althing.store.kv.WriteSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

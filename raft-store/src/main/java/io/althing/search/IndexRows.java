@@ -1,8 +1,8 @@
 package io.althing.search;
 
 import io.althing.audit.Hash;
-import io.althing.store.KeyValue;
-import io.althing.store.WriteSet;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.WriteSet;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.althing.search;
 
 import io.althing.audit.entry.EntryRecord;
 import io.althing.audit.entry.RolloutSubjects;
-import io.althing.store.RecentValues;
+import io.althing.store.state.RecentValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

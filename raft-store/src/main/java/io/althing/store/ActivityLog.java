@@ -1,13 +1,13 @@
 package io.althing.store;
 
-import io.althing.registry.Activity;
-import io.althing.registry.Actor;
-import io.althing.registry.Bounds;
-import io.althing.registry.ModelName;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
-import io.althing.registry.RecordActivity;
-import io.althing.registry.Region;
+import io.althing.registry.command.Activity;
+import io.althing.registry.command.Bounds;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.command.RecordActivity;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.althing.store;
 
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 

@@ -8,20 +8,31 @@ import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
 import io.althing.codec.ProposalCodec;
 import io.althing.codec.StateCodec;
-import io.althing.registry.Applied;
-import io.althing.registry.Bounds;
 import io.althing.registry.BuildTooOld;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.MovedState;
-import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.RequestMemory;
-import io.althing.registry.Sha256;
 import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
+import io.althing.registry.command.Bounds;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.Sha256;
+import io.althing.store.kv.KeyLayout;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueFault;
+import io.althing.store.kv.KeyValueView;
+import io.althing.store.kv.WriteSet;
+import io.althing.store.state.BatchState;
+import io.althing.store.state.DecodedRows;
+import io.althing.store.state.EncodedRow;
+import io.althing.store.state.ReadCache;
+import io.althing.store.state.RowCache;
+import io.althing.store.state.StoredState;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Instant;
@@ -354,7 +365,7 @@ public final class Applier {
     }
 
     /** Every replica's bulk of applied rows, audit entries and nodes, for reading. */
-    KeyValue store() {
+    public KeyValue store() {
         return store;
     }
 

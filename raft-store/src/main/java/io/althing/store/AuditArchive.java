@@ -6,6 +6,8 @@ import io.althing.audit.Hash;
 import io.althing.audit.MerkleTree;
 import io.althing.audit.Tile;
 import io.althing.audit.TreeReader;
+import io.althing.store.kv.KeyLayout;
+import io.althing.store.kv.WriteSet;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.althing.store;
 
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 
 /**
  * What a replica had become at an index: the digest chained over everything applied up to it. Replicas of one log have the same at the

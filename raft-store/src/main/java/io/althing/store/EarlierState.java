@@ -4,6 +4,8 @@ import io.althing.codec.Codecs;
 import io.althing.codec.StateCodec;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.Table;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueView;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

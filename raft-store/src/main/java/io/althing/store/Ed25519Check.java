@@ -2,8 +2,8 @@ package io.althing.store;
 
 import io.althing.audit.json.MalformedException;
 import io.althing.keys.VerifyingKey;
-import io.althing.registry.Signature;
-import io.althing.registry.SignatureCheck;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.SignatureCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;

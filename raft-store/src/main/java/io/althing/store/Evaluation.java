@@ -1,6 +1,7 @@
 package io.althing.store;
 
-import io.althing.registry.Outcome;
+import io.althing.registry.command.Outcome;
+import io.althing.store.state.EncodedRow;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,20 +3,24 @@ package io.althing.store;
 import io.althing.audit.EntryBundle;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.ProposalCodec;
-import io.althing.registry.Applied;
 import io.althing.registry.BuildTooOld;
 import io.althing.registry.Clock;
-import io.althing.registry.Command;
-import io.althing.registry.EntryLinks;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
-import io.althing.registry.Proposal;
 import io.althing.registry.Rejection;
 import io.althing.registry.RequestMemory;
-import io.althing.registry.Sha256;
 import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.EntryLinks;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.Sha256;
+import io.althing.store.kv.KeyValueFault;
+import io.althing.store.state.BatchState;
+import io.althing.store.state.EncodedRow;
+import io.althing.store.state.Indexer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +33,8 @@ import org.slf4j.LoggerFactory;
  * Works out what becomes of a proposal, down to the bytes, before anything is written. What the registry cannot carry out, for whatever
  * reason, is refused with the same words on every replica; only a fault of the disk, or an entry of a newer build, gets through.
  */
-final class Evaluator {
-    static final Rejection IMPOSSIBLE = new Rejection.NotNow("cannot-be-done",
+public final class Evaluator {
+    public static final Rejection IMPOSSIBLE = new Rejection.NotNow("cannot-be-done",
             "the registry cannot carry out this request; nothing was changed. Please report it: the log of each node says why");
     private static final Logger LOG = LoggerFactory.getLogger(Evaluator.class);
 

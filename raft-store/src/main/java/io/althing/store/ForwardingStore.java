@@ -1,7 +1,8 @@
 package io.althing.store;
 
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
+import io.althing.registry.command.Proposal;
+import io.althing.store.kv.KeyValue;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

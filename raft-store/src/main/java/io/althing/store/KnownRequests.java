@@ -1,6 +1,9 @@
 package io.althing.store;
 
 import io.althing.registry.Table;
+import io.althing.store.kv.KeyLayout;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueView;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 

@@ -5,6 +5,8 @@ import io.althing.audit.Hash;
 import io.althing.audit.MerkleTree;
 import io.althing.audit.Tile;
 import io.althing.audit.TreeNode;
+import io.althing.store.kv.KeyLayout;
+import io.althing.store.kv.KeyValueView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

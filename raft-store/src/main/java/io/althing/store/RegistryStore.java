@@ -1,8 +1,9 @@
 package io.althing.store;
 
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Proposal;
+import io.althing.store.kv.KeyValue;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

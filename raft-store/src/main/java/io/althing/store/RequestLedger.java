@@ -1,10 +1,10 @@
 package io.althing.store;
 
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RequestMemory;
 import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
+import io.althing.registry.command.Proposal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

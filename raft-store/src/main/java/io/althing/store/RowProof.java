@@ -3,9 +3,16 @@ package io.althing.store;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.Codecs;
 import io.althing.registry.BuildTooOld;
-import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.store.kv.BatchWriter;
+import io.althing.store.kv.ContentDigest;
+import io.althing.store.kv.KeyLayout;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueView;
+import io.althing.store.state.DecodedRows;
+import io.althing.store.state.StoredState;
 import java.util.Arrays;
 
 /**

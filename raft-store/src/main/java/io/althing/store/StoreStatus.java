@@ -1,7 +1,7 @@
 package io.althing.store;
 
-import io.althing.registry.NodeId;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Sha256;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

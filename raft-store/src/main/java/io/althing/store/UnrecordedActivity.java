@@ -2,7 +2,7 @@ package io.althing.store;
 
 import io.althing.codec.RecordJson;
 import io.althing.files.DurableFiles;
-import io.althing.registry.Activity;
+import io.althing.registry.command.Activity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.AppendEntriesResponse;
 import com.google.protobuf.ByteString;
 import io.althing.raft.formation.Member;
 import io.althing.raft.formation.PeerNames;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

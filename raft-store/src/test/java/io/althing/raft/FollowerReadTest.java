@@ -6,7 +6,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.ErrorResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.ReadIndexRequest;
 import io.althing.raft.formation.Member;
 import io.althing.raft.formation.PeerNames;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

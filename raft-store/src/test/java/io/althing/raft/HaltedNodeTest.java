@@ -4,10 +4,10 @@ import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.raft.registry.JraftStore;
-import io.althing.registry.Command;
 import io.althing.registry.Papers;
-import io.althing.registry.Proposal;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
 import io.althing.store.Ed25519Check;
 import java.nio.file.Path;
 import java.time.Duration;

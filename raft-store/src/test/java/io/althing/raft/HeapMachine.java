@@ -1,5 +1,7 @@
 package io.althing.raft;
 
+import io.althing.raft.machine.ReplicatedStateMachine;
+import io.althing.raft.request.ResultCodec;
 import io.althing.store.LogRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -13,14 +13,14 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /** A node's transport that holds requests in the serving thread and tells how far its end has come. */
-final class HeldTransport implements RaftTransport {
+public final class HeldTransport implements RaftTransport {
     private final RaftTransport inner;
     private final Map<Class<?>, Runnable> holds;
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch closed = new CountDownLatch(1);
 
     /** @param holds run before a message of that class is served, in the thread that serves it */
-    HeldTransport(RaftTransport inner, Map<Class<?>, Runnable> holds) {
+    public HeldTransport(RaftTransport inner, Map<Class<?>, Runnable> holds) {
         this.inner = inner;
         this.holds = Map.copyOf(holds);
     }

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A line to a cluster's nodes with a member's own certificate, for what the member itself would not say. */
-record MemberLine(VertxTransport transport, RpcClient client, Member from) implements AutoCloseable {
+public record MemberLine(VertxTransport transport, RpcClient client, Member from) implements AutoCloseable {
 
-    static MemberLine of(RaftTestCluster cluster, Member from) throws IOException {
+    public static MemberLine of(RaftTestCluster cluster, Member from) throws IOException {
         PeerIdentity identity = new PeerIdentity(cluster.genesis().clusterId(), from.region().value(),
                 from.node().value());
         VertxTransport transport = new VertxTransport(new VertxTransport.Config(Transports.target(from.address()),
@@ -31,12 +31,12 @@ record MemberLine(VertxTransport transport, RpcClient client, Member from) imple
     }
 
     /** Its own name, as senders give it. */
-    String name() {
+    public String name() {
         return PeerNames.peer(from).toString();
     }
 
     /** @throws RemotingException if the other side refuses to read it */
-    Object ask(Member to, Message message) throws RemotingException {
+    public Object ask(Member to, Message message) throws RemotingException {
         try {
             return client.invokeSync(PeerNames.endpoint(to), message, RaftTestCluster.PATIENCE.toMillis());
         } catch (InterruptedException e) {

@@ -2,6 +2,7 @@ package io.althing.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.raft.machine.NodeView;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

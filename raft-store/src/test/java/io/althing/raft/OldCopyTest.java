@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.raft.formation.StartRefused;
+import io.althing.raft.machine.FatalError;
 import io.althing.raft.proto.Run;
 import java.io.IOException;
 import java.nio.file.Files;

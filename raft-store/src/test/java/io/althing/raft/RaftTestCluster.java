@@ -9,12 +9,14 @@ import io.althing.raft.formation.RaftNodeConfig;
 import io.althing.raft.formation.RaftSettings;
 import io.althing.raft.formation.StartRefused;
 import io.althing.raft.handover.Handover;
+import io.althing.raft.machine.Committed;
+import io.althing.raft.machine.FatalError;
 import io.althing.raft.transport.NodeCertificates;
 import io.althing.raft.transport.PeerIdentity;
 import io.althing.raft.transport.RaftTransport;
 import io.althing.raft.transport.TlsFiles;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,7 +47,7 @@ public final class RaftTestCluster implements AutoCloseable {
     public static final Duration PATIENCE = Duration.ofMinutes(1);
 
     /** Raft's name of the cluster. */
-    static final String GROUP = Handover.group("test", 1);
+    public static final String GROUP = Handover.group("test", 1);
 
     private final Path root;
     private final ClusterSeeds genesis;
@@ -93,7 +95,7 @@ public final class RaftTestCluster implements AutoCloseable {
     }
 
     /** Nodes made from now on use that transport instead of the standard one. */
-    RaftTestCluster transport(Function<RaftNodeConfig, RaftTransport> choice) {
+    public RaftTestCluster transport(Function<RaftNodeConfig, RaftTransport> choice) {
         transports = choice.andThen(Optional::of);
         return this;
     }

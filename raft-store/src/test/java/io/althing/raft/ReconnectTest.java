@@ -4,6 +4,7 @@ import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.raft.formation.Member;
+import io.althing.raft.machine.Committed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.althing.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
-import io.althing.registry.Proposal;
-import io.althing.registry.Region;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

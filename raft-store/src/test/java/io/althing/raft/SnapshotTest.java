@@ -4,6 +4,7 @@ import static io.althing.raft.RaftTestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.raft.machine.FatalError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.althing.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
 import io.althing.store.Consistency;
 import io.althing.store.Read;
 import io.althing.store.RegistryStore;

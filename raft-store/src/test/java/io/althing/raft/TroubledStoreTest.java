@@ -1,7 +1,8 @@
 package io.althing.raft;
 
-import io.althing.registry.Region;
+import io.althing.raft.member.AdminFailure;
 import io.althing.registry.Town;
+import io.althing.registry.values.Region;
 import io.althing.store.Consistency;
 import io.althing.store.FaultSchedule;
 import io.althing.store.RegistryStore;

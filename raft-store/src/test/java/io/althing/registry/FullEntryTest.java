@@ -3,8 +3,16 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.Codecs;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import io.althing.store.Consistency;
 import io.althing.store.MemoryStore;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.althing.store.KeyValue;
-import io.althing.store.KeyValueFault.StateDamaged;
-import io.althing.store.WriteSet;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueFault.StateDamaged;
+import io.althing.store.kv.WriteSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,6 +1,6 @@
 package io.althing.rocks;
 
-import io.althing.store.WriteSet;
+import io.althing.store.kv.WriteSet;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.althing.store.KeyValue;
 import io.althing.store.KeyValueContract;
-import io.althing.store.KeyValueFault;
-import io.althing.store.WriteSet;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueFault;
+import io.althing.store.kv.WriteSet;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;

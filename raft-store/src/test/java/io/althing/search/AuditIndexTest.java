@@ -13,7 +13,7 @@ import io.althing.search.AuditSearch.Order;
 import io.althing.search.AuditSearch.Page;
 import io.althing.search.AuditSearch.Query;
 import io.althing.store.AuditReader;
-import io.althing.store.MemoryKeyValue;
+import io.althing.store.kv.MemoryKeyValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.audit.entry.RolloutSubjects.Subject;
 import io.althing.codec.Codecs;
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.NodeId;
 import io.althing.registry.Papers;
-import io.althing.registry.Proposal;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Town;
+import io.althing.registry.command.Proposal;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import io.althing.store.MemoryStore;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,17 +2,17 @@ package io.althing.store;
 
 import static io.althing.registry.Town.OPERATOR;
 
-import io.althing.registry.CatalogCommand;
 import io.althing.registry.CatalogStoryTest;
-import io.althing.registry.Command;
-import io.althing.registry.DeclaredStage;
-import io.althing.registry.ModelName;
-import io.althing.registry.Sha256;
-import io.althing.registry.Subscription;
 import io.althing.registry.TagText;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.access.Subscription;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
 import io.althing.registry.rules.GovernedAlias;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

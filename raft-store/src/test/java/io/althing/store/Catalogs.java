@@ -1,22 +1,22 @@
 package io.althing.store;
 
 import io.althing.codec.Codecs;
-import io.althing.registry.Actor;
-import io.althing.registry.AliasName;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Dependency;
-import io.althing.registry.IoSchema;
 import io.althing.registry.Lineage;
-import io.althing.registry.ModelName;
-import io.althing.registry.NodeId;
-import io.althing.registry.Origin;
-import io.althing.registry.Proposal;
-import io.althing.registry.Sha256;
 import io.althing.registry.TagText;
 import io.althing.registry.Town;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.AliasName;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,24 +24,24 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /** Random commands about a few models with large versions. */
-record Catalogs(Random random, List<ModelName> models) {
-    static final Codecs CODECS = Codecs.create();
+public record Catalogs(Random random, List<ModelName> models) {
+    public static final Codecs CODECS = Codecs.create();
 
-    static LogRecord entry(long index, Actor actor, Command command) {
+    public static LogRecord entry(long index, Actor actor, Command command) {
         return new LogRecord(index, Town.NOON.plusSeconds(index), CODECS.proposals().encode(new Proposal(
                 "request-" + index, actor, new NodeId("node-a"),
                 Optional.of(0L).filter(_ -> command instanceof Command.MoveAlias), command)));
     }
 
-    static LogRecord forming() {
+    public static LogRecord forming() {
         return entry(1, Town.ADMIN, new Command.FormCluster(Town.genesis()));
     }
 
-    static Command create(ModelName model) {
+    public static Command create(ModelName model) {
         return new CatalogCommand.AddModel(model, Optional.empty(), "", "olga", List.of(new TagText("team", "ads")));
     }
 
-    static Command version(ModelName model, Lineage lineage, Optional<Sha256> request, List<TagText> tags) {
+    public static Command version(ModelName model, Lineage lineage, Optional<Sha256> request, List<TagText> tags) {
         return new CatalogCommand.AddVersion(model, Optional.empty(), "",
                 request.isPresent() ? List.of() : Town.version(Town.V1).artifacts(), new IoSchema(List.of(), List.of()),
                 lineage, new TreeMap<>(),
@@ -54,12 +54,12 @@ record Catalogs(Random random, List<ModelName> models) {
                 Optional.empty(), Optional.of(List.of(new Dependency("clicks:1"))), component.map(List::of), base);
     }
 
-    ModelName model() {
+    public ModelName model() {
         return models.get(random.nextInt(models.size()));
     }
 
     /** @param versions the numbers that it may name */
-    Command next(int versions) {
+    public Command next(int versions) {
         ModelName model = model();
         VersionId version = someVersion(versions);
         List<TagText> tags = List.of(new TagText("k" + random.nextInt(3), "v" + random.nextInt(3)));

@@ -2,10 +2,11 @@ package io.althing.store;
 
 import io.althing.codec.Codecs;
 import io.althing.codec.ProposalCodec;
-import io.althing.registry.Outcome;
-import io.althing.registry.Proposal;
 import io.althing.registry.Town;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
 import io.althing.registry.rules.Registry;
+import io.althing.store.kv.MemoryKeyValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,10 +3,10 @@ package io.althing.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.ProposalCodec;
-import io.althing.registry.Command;
-import io.althing.registry.Proposal;
-import java.io.IOException;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.Codecs;
 import io.althing.codec.MalformedMessage;
-import io.althing.registry.Outcome;
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

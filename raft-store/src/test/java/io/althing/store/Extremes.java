@@ -1,6 +1,6 @@
 package io.althing.store;
 
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;

@@ -2,12 +2,12 @@ package io.althing.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Actor;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
 import io.althing.registry.Dependency;
-import io.althing.registry.ModelName;
 import io.althing.registry.Town;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,9 @@ package io.althing.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueView;
+import io.althing.store.kv.WriteSet;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.althing.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.store.kv.MemoryKeyValue;
 import org.junit.jupiter.api.Test;
 
 class KnownRequestsTest {

@@ -2,10 +2,12 @@ package io.althing.store;
 
 import io.althing.codec.Codecs;
 import io.althing.registry.BuildTooOld;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
+import io.althing.registry.command.Proposal;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.NodeId;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.MemoryKeyValue;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.althing.store;
 
 import io.althing.codec.Codecs;
-import io.althing.registry.Command;
-import io.althing.registry.NodeId;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.NodeId;
 import java.time.InstantSource;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,8 +1,8 @@
 package io.althing.store;
 
-import io.althing.registry.CatalogCommand;
 import io.althing.registry.Town;
 import io.althing.registry.TownSegment;
+import io.althing.registry.command.CatalogCommand;
 import java.util.Optional;
 
 /** A segment gets a copy of a version, loses it by the main model's rollback, and is deleted. */

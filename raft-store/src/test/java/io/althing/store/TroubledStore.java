@@ -1,6 +1,6 @@
 package io.althing.store;
 
-import io.althing.registry.Proposal;
+import io.althing.registry.command.Proposal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 

@@ -3,24 +3,30 @@ package io.althing.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.Codecs;
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.FeatureLevel;
-import io.althing.registry.NodeId;
-import io.althing.registry.Outcome;
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.NodeId;
+import io.althing.store.kv.KeyLayout;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.MemoryKeyValue;
+import io.althing.store.kv.WriteSet;
+import io.althing.store.state.DecodedRows;
+import io.althing.store.state.StoredState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** Two replicas that apply the same log, each by itself, and must stay equal to the bit. Signatures are those of {@link Town}. */
-final class Twins {
+public final class Twins {
     private static final Codecs CODECS = Codecs.create();
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -32,7 +38,7 @@ final class Twins {
     private final Applier one;
     private final Applier other;
 
-    Twins() {
+    public Twins() {
         this(FeatureLevel.ofBuild());
     }
 
@@ -54,7 +60,7 @@ final class Twins {
         return new Twins(level, values.copy());
     }
 
-    static Applier applier(KeyValue values) {
+    public static Applier applier(KeyValue values) {
         return applier(values, FeatureLevel.ofBuild());
     }
 
@@ -73,16 +79,16 @@ final class Twins {
         return result;
     }
 
-    Applier.Result apply(Proposal proposal) {
+    public Applier.Result apply(Proposal proposal) {
         return apply(CODECS.proposals().encode(proposal));
     }
 
-    Outcome asks(Actor actor, Command command) {
+    public Outcome asks(Actor actor, Command command) {
         String request = "request-" + (one.appliedIndex() + 1);
         return apply(new Proposal(request, actor, new NodeId("node-a"), Optional.empty(), command)).outcome();
     }
 
-    List<Event> does(Actor actor, Command command) {
+    public List<Event> does(Actor actor, Command command) {
         Outcome outcome = asks(actor, command);
         assertThat(outcome).isInstanceOf(Outcome.Accepted.class);
         return ((Outcome.Accepted) outcome).events();
@@ -101,11 +107,11 @@ final class Twins {
         }
     }
 
-    RegistryState state() {
+    public RegistryState state() {
         return new StoredState(values, ROWS);
     }
 
-    Applier one() {
+    public Applier one() {
         return one;
     }
 }

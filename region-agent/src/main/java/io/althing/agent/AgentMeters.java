@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.port.AgentStatus;
 import io.althing.telemetry.Telemetry;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

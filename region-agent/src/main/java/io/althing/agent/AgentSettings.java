@@ -1,6 +1,7 @@
 package io.althing.agent;
 
-import io.althing.registry.Region;
+import io.althing.agent.port.AgentFiles;
+import io.althing.registry.values.Region;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,8 +2,11 @@ package io.althing.agent;
 
 import io.althing.agent.link.RegistryAnswer;
 import io.althing.agent.plan.AgentTime;
-import io.althing.registry.Blob;
-import io.althing.registry.Sha256;
+import io.althing.agent.port.AgentParts;
+import io.althing.agent.port.Inbox;
+import io.althing.agent.port.Remembered;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Sha256;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

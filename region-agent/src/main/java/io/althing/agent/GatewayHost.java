@@ -1,15 +1,16 @@
 package io.althing.agent;
 
-import io.althing.canary.ReferenceProfile;
+import io.althing.agent.port.VersionHost;
+import io.althing.canary.drift.ReferenceProfile;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.ReferenceBlob;
-import io.althing.registry.Artifact;
-import io.althing.registry.Blob;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegisteredFiles;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.backend.Runner;
 import io.althing.serving.gateway.ArtifactCache;
 import io.althing.serving.gateway.Gateway;

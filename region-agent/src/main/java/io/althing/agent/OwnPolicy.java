@@ -2,11 +2,13 @@ package io.althing.agent;
 
 import io.althing.agent.link.RegistryAnswer;
 import io.althing.agent.plan.AgentTime;
+import io.althing.agent.port.AgentFiles;
+import io.althing.agent.port.Remembered;
 import io.althing.files.AtRest;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.Command;
-import io.althing.registry.Region;
-import io.althing.registry.Sha256;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.althing.agent;
 
+import io.althing.agent.analysis.RolloutAnalyses;
+import io.althing.agent.analysis.RolloutHistory;
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalEntry;
 import io.althing.agent.journal.Outbox;
@@ -8,11 +10,15 @@ import io.althing.agent.plan.AgentPlan;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.LocalState;
 import io.althing.agent.plan.Recovery;
-import io.althing.registry.ModelName;
+import io.althing.agent.port.AgentParts;
+import io.althing.agent.port.AgentStatus;
+import io.althing.agent.port.Inbox;
+import io.althing.agent.port.RetryingTasks;
 import io.althing.registry.RegionRollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.ActualWeights;
 import java.time.Duration;
 import java.util.Comparator;

@@ -2,12 +2,12 @@ package io.althing.agent;
 
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
-import io.althing.registry.IoSchema;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.artifact.IoSchema;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.TrafficRouter;
 import java.util.HashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.LocalState;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.serving.gateway.Rehearsal;
 import java.util.ArrayList;
 import java.util.List;

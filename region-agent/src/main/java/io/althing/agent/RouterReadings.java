@@ -2,9 +2,9 @@ package io.althing.agent;
 
 import io.althing.agent.plan.TargetPlan;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.TrafficRouter;

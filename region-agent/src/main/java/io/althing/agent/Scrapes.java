@@ -1,14 +1,14 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.PrometheusSource;
-import io.althing.telemetry.Visits;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.Visits;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.time.Duration;
 import java.util.Optional;
 
 /** What a metrics server's answers about one rollout are worth. It answers also when it gets no samples, and its samples lag. Not thread-safe. */
-final class Scrapes {
+public final class Scrapes {
     private final Duration delay;
     private final boolean reported;
     private final Lag canary = new Lag();
@@ -52,7 +52,7 @@ final class Scrapes {
      * @param delay how old the counters are that the server is asked for
      * @param reported whether the agent learns of answers from a router, which may report them a check after the server has counted them
      */
-    Scrapes(Duration delay, boolean reported) {
+    public Scrapes(Duration delay, boolean reported) {
         this.delay = delay;
         this.reported = reported;
     }
@@ -63,7 +63,7 @@ final class Scrapes {
         stable.awaited = true;
     }
 
-    void newStep(AgentTime now) {
+    public void newStep(AgentTime now) {
         stepBegan = now.nanos();
         mixed = true;
         firstOfStep = Optional.empty();
@@ -75,7 +75,7 @@ final class Scrapes {
      *
      * @param series whether the answer had any series of the canary's requests
      */
-    ArmWindows counted(ArmWindows answer, boolean series, AgentTime askedAt) {
+    public ArmWindows counted(ArmWindows answer, boolean series, AgentTime askedAt) {
         canary.counted(answer.canary().requests());
         stable.counted(answer.stable().requests());
         hadRequests |= canary.grew;

@@ -1,5 +1,6 @@
 package io.althing.agent;
 
+import io.althing.agent.port.Remembered;
 import java.util.Set;
 
 /**

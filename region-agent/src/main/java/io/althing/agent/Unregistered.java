@@ -2,10 +2,11 @@ package io.althing.agent;
 
 import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.LocalState;
-import io.althing.registry.ModelName;
+import io.althing.agent.port.VersionHost;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouteTarget;
 import java.util.Comparator;

@@ -1,5 +1,10 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.EProcess;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
 import io.althing.registry.evidence.EvidenceCombination;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.serving.evidence.Arm;

@@ -1,5 +1,10 @@
 package io.althing.canary;
 
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Scale;
 import io.althing.serving.evidence.Arm;
 
 /** Converts between a metric's cells and the counts that are reported and recorded. */

@@ -1,5 +1,11 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.Past;
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.Scale;
+import io.althing.canary.metric.Threshold;
 import io.althing.serving.evidence.Arm;
 import java.io.DataInput;
 import java.io.DataOutput;

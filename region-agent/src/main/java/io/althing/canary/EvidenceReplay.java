@@ -1,5 +1,7 @@
 package io.althing.canary;
 
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.MetricSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,9 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.BetProcess;
+import io.althing.canary.bet.Past;
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.Scale;
 import io.althing.serving.evidence.Arm;
 import java.util.Optional;
 import java.util.SplittableRandom;

@@ -1,5 +1,8 @@
 package io.althing.canary;
 
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.Scale;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.evidence.Packed;
 import java.io.DataInput;

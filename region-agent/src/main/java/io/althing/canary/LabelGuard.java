@@ -1,7 +1,14 @@
 package io.althing.canary;
 
-import io.althing.canary.ContrastBet.Aim;
-import io.althing.canary.Tuning.Onset;
+import io.althing.canary.bet.BetProcess;
+import io.althing.canary.bet.ContrastBet;
+import io.althing.canary.bet.ContrastBet.Aim;
+import io.althing.canary.bet.ContrastBetProcess;
+import io.althing.canary.bet.MixtureProcess;
+import io.althing.canary.bet.Past;
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.Scale;
+import io.althing.canary.metric.Tuning.Onset;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.evidence.Margin;
 import java.io.DataInput;

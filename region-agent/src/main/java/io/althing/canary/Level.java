@@ -1,5 +1,10 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.MixtureProcesses;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.Readings;
+import io.althing.canary.metric.Scale;
 import java.util.OptionalDouble;
 
 /** What a metric amounts to in one arm, in its own unit: a share, a quantile or a mean, as exactly as its grid has it. */

@@ -1,5 +1,7 @@
 package io.althing.canary;
 
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.Scale;
 import io.althing.serving.evidence.Arm;
 import java.io.DataInput;
 import java.io.DataOutput;

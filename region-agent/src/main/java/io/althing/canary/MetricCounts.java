@@ -1,5 +1,10 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.MixtureProcesses;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
 import java.util.stream.Stream;
 
 /**

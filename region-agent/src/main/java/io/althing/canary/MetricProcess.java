@@ -1,5 +1,19 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.BetProcess;
+import io.althing.canary.bet.MixtureProcess;
+import io.althing.canary.bet.MixtureProcesses;
+import io.althing.canary.bet.OpenBet;
+import io.althing.canary.bet.Past;
+import io.althing.canary.bet.ProportionalPools;
+import io.althing.canary.bet.SloBet;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Scale;
+import io.althing.canary.metric.Tuning;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.evidence.Packed;

@@ -1,5 +1,7 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.Past;
+import io.althing.canary.metric.Cells;
 import io.althing.serving.evidence.Arm;
 
 /**

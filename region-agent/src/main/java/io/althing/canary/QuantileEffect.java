@@ -1,5 +1,9 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.QuantileBets;
+import io.althing.canary.bet.QuantileNull;
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.Scale;
 import io.althing.serving.evidence.Arm;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.OpenBet;
 import io.althing.serving.evidence.Arm;
 import java.util.Optional;
 import java.util.function.DoubleSupplier;

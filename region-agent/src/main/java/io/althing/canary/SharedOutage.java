@@ -1,5 +1,6 @@
 package io.althing.canary;
 
+import io.althing.canary.metric.Cells;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.evidence.Packed;
 import java.io.DataInput;

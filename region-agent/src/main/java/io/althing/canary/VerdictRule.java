@@ -1,5 +1,13 @@
 package io.althing.canary;
 
+import io.althing.canary.bet.MixtureProcesses;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Standing;
+import io.althing.canary.metric.Threshold;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.evidence.SloWords;
 import java.math.BigDecimal;
@@ -10,8 +18,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.commons.math3.special.Beta;
 import java.util.stream.Collectors;
+import org.apache.commons.math3.special.Beta;
 
 /**
  * The rule that turns evidence into a verdict: a broken comparison first, then harm, then safety, then the clock.

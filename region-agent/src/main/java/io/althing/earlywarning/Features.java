@@ -1,9 +1,9 @@
 package io.althing.earlywarning;
 
-import io.althing.canary.ArmCounts;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
-import io.althing.canary.Readings;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.Readings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.althing.earlywarning;
 
-import io.althing.canary.ReferenceProfile;
+import io.althing.canary.drift.ReferenceProfile;
 import io.althing.codec.RecordJson;
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 
 /** A reference profile as bytes named by their digest: canonical JSON, the same on every machine. */
 public final class ReferenceBlob {

@@ -1,7 +1,7 @@
 package io.althing.earlywarning;
 
-import io.althing.canary.ArmCounts;
 import io.althing.canary.MetricCounts;
+import io.althing.canary.metric.ArmCounts;
 import java.util.Optional;
 
 /**

@@ -1,14 +1,14 @@
 package io.althing.policy;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
 import io.althing.canary.StepStart;
 import io.althing.canary.Verdict;
-import io.althing.registry.MetricRule;
-import io.althing.registry.PolicyRanges;
-import io.althing.registry.RegionPolicy;
+import io.althing.canary.metric.CanarySettings;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
 import io.althing.serving.evidence.Arm;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.althing.policy;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.registry.Boundary;
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
+import io.althing.registry.policy.Boundary;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
 import io.althing.serving.evidence.Arm;
-import io.althing.telemetry.FeedbackJoin;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.DoubleToLongFunction;

@@ -1,7 +1,7 @@
 package io.althing.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.althing.policy;
 
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.values.Region;
 import java.util.Optional;
 import java.util.TreeMap;
 

@@ -2,7 +2,7 @@ package io.althing.policy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

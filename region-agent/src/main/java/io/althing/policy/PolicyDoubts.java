@@ -1,14 +1,14 @@
 package io.althing.policy;
 
 import io.althing.canary.StepStart;
-import io.althing.registry.Agreement;
-import io.althing.registry.Boundary;
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
-import io.althing.registry.PolicyRanges;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.Window;
-import io.althing.registry.Windows;
+import io.althing.registry.policy.Agreement;
+import io.althing.registry.policy.Boundary;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
+import io.althing.registry.policy.Windows;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Collections;

@@ -1,20 +1,20 @@
 package io.althing.policy;
 
-import io.althing.registry.Agreement;
-import io.althing.registry.BasisPoints;
-import java.util.Optional;
-import java.util.Arrays;
-import java.util.ArrayList;
-import io.althing.registry.Window;
-import io.althing.registry.Sha256;
-import io.althing.registry.Finding;
-import io.althing.registry.Actor;
-import io.althing.registry.Boundary;
-import io.althing.registry.MetricRule;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.Agreement;
+import io.althing.registry.policy.Boundary;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** From the completed tree of a region's file to the registry's record. */
 final class RegionPolicyReader {

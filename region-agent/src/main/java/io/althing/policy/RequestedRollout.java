@@ -1,8 +1,8 @@
 package io.althing.policy;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 
 /**

@@ -1,13 +1,13 @@
 package io.althing.policy;
 
-import io.althing.registry.BasisPoints;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.Window;
-import io.althing.registry.Windows;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
+import io.althing.registry.policy.Windows;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.althing.policy;
 
-import io.althing.registry.Window;
+import io.althing.registry.policy.Window;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;

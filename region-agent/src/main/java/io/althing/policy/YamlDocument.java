@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.files.EditedText;
-import io.althing.registry.PolicyRanges;
+import io.althing.registry.policy.PolicyRanges;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;

@@ -1,5 +1,7 @@
 package io.althing.telemetry;
 
+import io.althing.telemetry.count.ArmCounters;
+import io.althing.telemetry.count.ArmWindow;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;

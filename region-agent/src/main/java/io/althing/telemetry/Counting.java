@@ -1,11 +1,13 @@
 package io.althing.telemetry;
 
-import io.althing.registry.MetricNames;
+import io.althing.registry.policy.MetricNames;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.gateway.TrafficObserver;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit.Cause;
+import io.althing.telemetry.count.ArmCounters;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -4,6 +4,8 @@ import io.althing.registry.CanaryShare;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.evidence.LongSet;
 import io.althing.serving.gateway.RequestOutcome;
+import io.althing.telemetry.count.Visits;
+import io.althing.telemetry.feedback.Snapshot;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

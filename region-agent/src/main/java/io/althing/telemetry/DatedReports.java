@@ -1,6 +1,9 @@
 package io.althing.telemetry;
 
 import io.althing.serving.evidence.Arm;
+import io.althing.telemetry.count.ArmCounters;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;

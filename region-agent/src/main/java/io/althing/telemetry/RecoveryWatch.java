@@ -1,11 +1,12 @@
 package io.althing.telemetry;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.route.ArmKey;
+import io.althing.telemetry.count.ArmWindow;
 import java.util.Optional;
 
 /**

@@ -3,6 +3,12 @@ package io.althing.telemetry;
 import io.althing.registry.CanaryShare;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.evidence.LongSet;
+import io.althing.telemetry.count.UnitSample;
+import io.althing.telemetry.feedback.AwaitedRequests;
+import io.althing.telemetry.feedback.Snapshot;
+import io.althing.telemetry.meter.Delays;
+import io.althing.telemetry.meter.QuickFailures;
+import io.althing.telemetry.meter.Thinning;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutput;
@@ -20,7 +26,7 @@ import java.util.stream.Stream;
  * {@link Placement} says so. Safe for use by several threads; bounded: once there are {@value #MOST} units, half of them are left
  * out from then on, and so again.
  */
-final class StepUnits {
+public final class StepUnits {
     /** What a request tells. */
     enum Meeting {
         /** The first of a unit, and evidence. */
@@ -280,7 +286,7 @@ final class StepUnits {
         return sample.share();
     }
 
-    synchronized Snapshot snapshot(AwaitedRequests awaited) {
+    public synchronized Snapshot snapshot(AwaitedRequests awaited) {
         var snapshot = new Snapshot(awaited);
         DataOutput out = snapshot.out;
         try {

@@ -1,6 +1,9 @@
 package io.althing.telemetry;
 
 import io.althing.serving.evidence.Arm;
+import io.althing.telemetry.count.Visits;
+import io.althing.telemetry.feedback.FeedbackJoin;
+import io.althing.telemetry.feedback.Snapshot;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;

@@ -1,15 +1,23 @@
 package io.althing.telemetry;
 
-import io.althing.registry.Agreement;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.policy.Agreement;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.TrafficObserver;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.Visits;
+import io.althing.telemetry.feedback.AwaitedRequests;
+import io.althing.telemetry.feedback.EarlyFeedback;
+import io.althing.telemetry.feedback.FeedbackJoin;
+import io.althing.telemetry.feedback.JudgedRequests;
+import io.althing.telemetry.feedback.Snapshot;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

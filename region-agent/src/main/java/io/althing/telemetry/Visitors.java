@@ -2,6 +2,7 @@ package io.althing.telemetry;
 
 import io.althing.serving.evidence.LongSet;
 import io.althing.serving.gateway.RequestOutcome;
+import io.althing.telemetry.count.Visits;
 
 /** Counts one arm's {@link Visits}. Safe for use by several threads; beyond {@value #MOST} users, each request of a further one counts. */
 final class Visitors {

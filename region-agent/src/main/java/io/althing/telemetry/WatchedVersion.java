@@ -1,9 +1,10 @@
 package io.althing.telemetry;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.oip.LabelMatch;
+import io.althing.telemetry.count.ArmWindow;
 import io.althing.watch.VersionWatch;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

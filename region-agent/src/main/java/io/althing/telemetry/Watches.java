@@ -1,8 +1,8 @@
 package io.althing.telemetry;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.FeedbackSink.Fate;
@@ -10,6 +10,7 @@ import io.althing.serving.gateway.TrafficObserver;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit.Cause;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import io.althing.watch.VersionWatch;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

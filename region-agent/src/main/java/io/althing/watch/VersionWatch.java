@@ -1,7 +1,7 @@
 package io.althing.watch;
 
 import io.althing.registry.Alarm.Metric;
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import io.althing.serving.evidence.LongSet;
 import java.util.EnumMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.port.AgentStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

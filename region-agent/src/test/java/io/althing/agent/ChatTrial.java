@@ -1,15 +1,16 @@
 package io.althing.agent;
 
+import io.althing.agent.analysis.RolloutAnalysis;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.MetricRule;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.RolloutId;
-import io.althing.telemetry.FeedbackJoin;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

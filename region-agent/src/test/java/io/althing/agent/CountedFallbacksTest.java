@@ -2,16 +2,18 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.port.AgentClock;
+import io.althing.agent.port.Observations;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
-import io.althing.telemetry.ArmWindow;
-import io.althing.telemetry.FeedbackJoin;
-import io.althing.telemetry.PrometheusSource;
 import io.althing.telemetry.StubPrometheus;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.feedback.FeedbackJoin;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static io.althing.agent.World.DIGITS;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;

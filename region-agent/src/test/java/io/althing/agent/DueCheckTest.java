@@ -2,17 +2,18 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.agent.port.Observations;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.gateway.TrafficObserver.ArmObserver;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit.Cause;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package io.althing.agent;
 
-import io.althing.registry.Actor;
 import io.althing.registry.Clock;
-import io.althing.registry.Command;
 import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.Actor;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,11 @@
 package io.althing.agent;
 
-import io.althing.registry.ModelName;
+import io.althing.agent.port.VersionHost;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegisteredFiles;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.Rehearsal;
 import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;

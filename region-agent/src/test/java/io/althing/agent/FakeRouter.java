@@ -1,9 +1,9 @@
 package io.althing.agent;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.IoSchema;
-import io.althing.registry.ModelName;
 import io.althing.registry.Segment;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.FenceStore;

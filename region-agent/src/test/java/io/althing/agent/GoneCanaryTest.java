@@ -7,9 +7,9 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouteTarget;
 import java.nio.file.Path;

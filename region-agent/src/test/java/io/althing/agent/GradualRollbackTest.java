@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmOverride;

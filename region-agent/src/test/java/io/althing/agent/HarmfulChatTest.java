@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.plan.AnalysisState.AnalysisResult;
-import io.althing.registry.PromptTags;
+import io.althing.registry.catalog.PromptTags;
 import io.althing.serving.openai.ChatBed;
 import io.althing.serving.openai.StandIn;
 import java.io.BufferedReader;

@@ -2,9 +2,9 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Event;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

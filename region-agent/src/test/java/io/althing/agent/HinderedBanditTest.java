@@ -3,12 +3,12 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
 import io.althing.registry.Dependency;
 import io.althing.registry.Lineage;
-import io.althing.registry.Origin;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,9 +4,9 @@ import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,13 +1,15 @@
 package io.althing.agent;
 
+import io.althing.agent.analysis.RolloutAnalysis;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
+import io.althing.agent.port.Observations;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.RequestOutcome;
@@ -16,9 +18,9 @@ import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.Bucketing;
 import io.althing.serving.route.TrafficSplit;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +29,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Users of one rollout before the real telemetry and analysis, on a clock of their own. */
-final class JudgedUsers {
+public final class JudgedUsers {
     private static final ModelName MODEL = new ModelName("shop");
     private static final RolloutId ROLLOUT = new RolloutId("01JAAAAAAAAAAAAAAAAAAAAAAA");
     private static final VersionId STABLE = new VersionId("v1");
@@ -39,7 +41,7 @@ final class JudgedUsers {
     private long now;
     private long requests;
 
-    JudgedUsers(String strategy, String metric) {
+    public JudgedUsers(String strategy, String metric) {
         var subject = subject(strategy, metric, "30s");
         analysis = new RolloutAnalysis(subject, 0);
         telemetry = telemetry(subject);
@@ -51,7 +53,7 @@ final class JudgedUsers {
     }
 
     /** The telemetry starts again under a live split, with what it had stored. */
-    void restart(int weight) {
+    public void restart(int weight) {
         byte[] counted = telemetry.counted(MODEL, ROLLOUT).bytes();
         telemetry = telemetry(analysis.subject());
         route(new CanaryShare(ROLLOUT, CANARY, weight, share.salt()));
@@ -59,13 +61,13 @@ final class JudgedUsers {
     }
 
     /** The analysis starts again in its step, too. */
-    void goesOn() {
+    public void goesOn() {
         AnalysisState before = analysis.state();
         analysis = RolloutAnalysis.resume(analysis.subject(), analysis.memory());
         analysis.enter(before.step(), before.weightBasisPoints(), time());
     }
 
-    static RolloutAnalysis.Subject subject(String strategy, String metric, String interval) {
+    public static RolloutAnalysis.Subject subject(String strategy, String metric, String interval) {
         String file = """
                 apiVersion: althing.io/v1
                 kind: RegionPolicy
@@ -76,17 +78,17 @@ final class JudgedUsers {
         return new RolloutAnalysis.Subject(MODEL, ROLLOUT, new Region("eu"), read.policy());
     }
 
-    void step(int index, int weight) {
+    public void step(int index, int weight) {
         step(index, weight, false);
     }
 
-    void step(int index, int weight, boolean mirrored) {
+    public void step(int index, int weight, boolean mirrored) {
         route(new CanaryShare(ROLLOUT, CANARY, weight, share.salt(), mirrored));
         telemetry.newStep(MODEL, ROLLOUT);
         analysis.enter(index, weight, time());
     }
 
-    void route(int weight) {
+    public void route(int weight) {
         route(share.at(weight));
     }
 
@@ -95,36 +97,36 @@ final class JudgedUsers {
         telemetry.routed(new ActualWeights(MODEL, 1, Optional.of(STABLE), Optional.of(share), Optional.empty()));
     }
 
-    boolean onCanary(String user) {
+    public boolean onCanary(String user) {
         return Bucketing.bucket(share.salt(), user) < share.weightBasisPoints();
     }
 
     /** The request's id. */
-    String ask(String user) {
+    public String ask(String user) {
         return ask(user, 10, true);
     }
 
     /** @param room whether the user's version had room for the request */
-    String ask(String user, double millis, boolean room) {
+    public String ask(String user, double millis, boolean room) {
         return ask(user, millis, room, false, Optional.of(onCanary(user) && room ? CANARY : STABLE));
     }
 
     /** A request to which the user gets no answer: it fails, or finds no room. */
-    void askInVain(String user, boolean room) {
+    public void askInVain(String user, boolean room) {
         ask(user, 10, room, room, Optional.empty());
     }
 
     /** Stable fails a request of a mirrored step, and the canary answers the copy if it gets one. */
-    void originalFails(String user) {
+    public void originalFails(String user) {
         ask(user, 10, true, !onCanary(user), Optional.empty());
     }
 
     /** The canary is too slow for this request. */
-    void getsStablesAnswer(String user) {
+    public void getsStablesAnswer(String user) {
         ask(user, 10, true, false, Optional.of(STABLE));
     }
 
-    void fail(String user, double millis) {
+    public void fail(String user, double millis) {
         ask(user, millis, true, true, Optional.empty());
     }
 
@@ -133,7 +135,7 @@ final class JudgedUsers {
     }
 
     /** The user leaves the queue, and the version answers all the same. */
-    void givesUp(String user) {
+    public void givesUp(String user) {
         ask(user, 10, false, Optional.of(onCanary(user) ? CANARY : STABLE),
                 new RequestOutcome.Part(true, 0, Optional.of(share), false, true));
     }
@@ -195,31 +197,31 @@ final class JudgedUsers {
         return id;
     }
 
-    FeedbackSink.Fate value(String request, double value) {
+    public FeedbackSink.Fate value(String request, double value) {
         return telemetry.label(new FeedbackSink.Feedback(MODEL, new FeedbackSink.Key.ByRequest(request),
                 Optional.empty(), Map.of("value", value)));
     }
 
-    FeedbackSink.Fate label(String request, boolean right) {
+    public FeedbackSink.Fate label(String request, boolean right) {
         return label(request, right ? "1" : "0");
     }
 
-    FeedbackSink.Fate label(String request, String label) {
+    public FeedbackSink.Fate label(String request, String label) {
         return telemetry.label(new FeedbackSink.Feedback(MODEL, new FeedbackSink.Key.ByRequest(request), label));
     }
 
-    void passes(Duration time) {
+    public void passes(Duration time) {
         now += time.toNanos();
     }
 
     /** What is counted two minutes later. */
-    ArmWindows counted() {
+    public ArmWindows counted() {
         now += Duration.ofMinutes(2).toNanos();
         return telemetry.drain(MODEL, ROLLOUT);
     }
 
     /** A check, two minutes later. */
-    AnalysisState check() {
+    public AnalysisState check() {
         passes(Duration.ofMinutes(2));
         return checkAtOnce();
     }

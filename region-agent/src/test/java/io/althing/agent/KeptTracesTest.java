@@ -3,7 +3,8 @@ package io.althing.agent;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RolloutId;
+import io.althing.agent.port.AgentFiles;
+import io.althing.registry.values.RolloutId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,12 +5,12 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.althing.registry.Event;
 
 /** A region whose analysis fails rolls back, also by the check that it takes just before everybody would get the version. */
 class LastCheckTest extends UsersStory {

@@ -7,8 +7,8 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.ActualWeights;
 import java.io.IOException;
 import java.nio.file.Path;

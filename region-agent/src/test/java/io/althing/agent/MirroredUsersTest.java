@@ -5,11 +5,11 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Map;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.althing.registry.RolloutId;
 
 /** What users do who got only the stable version's answers says nothing of the new one. */
 class MirroredUsersTest extends UsersStory {

@@ -3,7 +3,8 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AgentTime;
-import io.althing.registry.Region;
+import io.althing.agent.port.AgentFiles;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,10 +6,10 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouteTarget;
 import java.io.IOException;

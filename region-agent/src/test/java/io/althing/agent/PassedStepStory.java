@@ -3,7 +3,7 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 
 /** A step that has passed and waits for a person. */

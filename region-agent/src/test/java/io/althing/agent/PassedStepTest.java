@@ -6,9 +6,9 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.FreezeId;
-import io.althing.registry.FreezeRollouts;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.FreezeRollouts;
+import io.althing.registry.values.FreezeId;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

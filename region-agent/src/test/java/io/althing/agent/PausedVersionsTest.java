@@ -2,7 +2,7 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.telemetry.ArmWindows;
+import io.althing.telemetry.count.ArmWindows;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -8,11 +8,12 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
+import io.althing.agent.port.AgentStatus;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -5,10 +5,10 @@ import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
-import io.althing.registry.Event;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
-import io.althing.telemetry.PrometheusSource;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

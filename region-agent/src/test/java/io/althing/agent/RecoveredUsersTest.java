@@ -6,11 +6,11 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import java.util.Optional;
-import java.util.List;
-import io.althing.registry.Event;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -7,11 +7,11 @@ import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.link.RegistryAnswer;
-import io.althing.registry.Event;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

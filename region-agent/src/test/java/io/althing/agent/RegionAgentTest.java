@@ -3,6 +3,9 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AgentTime;
+import io.althing.agent.port.AgentClock;
+import io.althing.agent.port.AgentParts;
+import io.althing.agent.port.VersionHost;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -6,11 +6,11 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.ModelName;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Segment;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

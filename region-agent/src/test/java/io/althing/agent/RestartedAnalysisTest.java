@@ -5,12 +5,12 @@ import static io.althing.agent.World.EU;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.registry.Vote;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Event;
-import io.althing.registry.Vote;
 
 /** An agent's restart changes neither its vote nor the time that its analysis has. */
 class RestartedAnalysisTest extends UsersStory {

@@ -5,9 +5,9 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Event;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static io.althing.agent.World.AP;
 import static io.althing.agent.World.EU;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Event;
 import io.althing.registry.RegisteredFiles;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Sha256;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;

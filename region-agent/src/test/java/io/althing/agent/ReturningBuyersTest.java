@@ -3,9 +3,9 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.agent.plan.AnalysisState;
-import io.althing.telemetry.ArmWindow;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.Measured;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.Measured;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

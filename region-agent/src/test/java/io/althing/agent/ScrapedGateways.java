@@ -1,9 +1,10 @@
 package io.althing.agent;
 
 import io.althing.agent.plan.AgentTime;
+import io.althing.agent.port.Observations;
 import io.althing.serving.evidence.Arm;
-import io.althing.telemetry.PrometheusSource;
 import io.althing.telemetry.StubPrometheus;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,18 +12,18 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /** A Prometheus that scrapes the gateways of a region, on the clock of their users. */
-final class ScrapedGateways implements AutoCloseable {
-    Duration scrapeInterval = Duration.ZERO;
-    boolean latencies = true;
-    boolean countsStable = true;
+public final class ScrapedGateways implements AutoCloseable {
+    public Duration scrapeInterval = Duration.ZERO;
+    public boolean latencies = true;
+    public boolean countsStable = true;
     boolean countsErrors = true;
-    Observations.Counting counting = Observations.Counting.REQUESTS_OF_KNOWN_UNITS;
+    public Observations.Counting counting = Observations.Counting.REQUESTS_OF_KNOWN_UNITS;
     /** Whether the last scrape failed, so that the server has no series. */
-    volatile boolean down;
+    public volatile boolean down;
     /** When the server got its last sample, in seconds; empty while they come. */
-    volatile OptionalLong lastSample = OptionalLong.empty();
+    public volatile OptionalLong lastSample = OptionalLong.empty();
     /** How many requests have not arrived in the series of a second, higher bucket; empty if there is only one. */
-    volatile OptionalLong higherBucketLacks = OptionalLong.empty();
+    public volatile OptionalLong higherBucketLacks = OptionalLong.empty();
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final StubPrometheus server = StubPrometheus.serving(this::series);
     private final long[] requests = new long[Arm.values().length];
@@ -36,7 +37,7 @@ final class ScrapedGateways implements AutoCloseable {
         errors[arm.ordinal()] += countsErrors ? 1 : 0;
     }
 
-    void answered(Arm arm, long nanos) {
+    public void answered(Arm arm, long nanos) {
         requests[arm.ordinal()] += arm == Arm.CANARY || countsStable ? 1 : 0;
         if (nanos - scrapedAt >= scrapeInterval.toNanos()) {
             scrapedAt = nanos;
@@ -45,7 +46,7 @@ final class ScrapedGateways implements AutoCloseable {
         }
     }
 
-    Observations beside(Observations own, LongSupplier nanos) {
+    public Observations beside(Observations own, LongSupplier nanos) {
         clock = nanos;
         var settings = PrometheusSource.Settings
                 .ofGateway(server.address());

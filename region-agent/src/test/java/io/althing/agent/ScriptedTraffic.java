@@ -1,13 +1,14 @@
 package io.althing.agent;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.agent.port.Observations;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
-import io.althing.telemetry.ArmWindow;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.LabelCounts;
 import io.althing.telemetry.Sighting;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.LabelCounts;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -5,10 +5,10 @@ import static io.althing.agent.World.DIGITS;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Finding;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.oip.RequestMetrics;
 import io.althing.telemetry.Sighting;

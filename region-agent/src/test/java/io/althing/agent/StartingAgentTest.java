@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.althing.agent.plan.Team;
+import io.althing.agent.port.AgentStatus;
 import io.althing.registry.rules.RegionView;
 import io.althing.serving.route.FenceStore;
 import java.io.IOException;

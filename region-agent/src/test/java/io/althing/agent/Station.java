@@ -2,8 +2,10 @@ package io.althing.agent;
 
 import io.althing.agent.journal.Journal;
 import io.althing.agent.journal.JournalDamagedException;
-import io.althing.registry.Region;
-import io.althing.registry.VersionId;
+import io.althing.agent.port.AgentParts;
+import io.althing.agent.port.AgentStatus;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

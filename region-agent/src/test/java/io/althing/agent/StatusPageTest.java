@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.althing.agent.port.AgentStatus;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.ActualWeights;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

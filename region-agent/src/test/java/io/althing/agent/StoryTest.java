@@ -10,14 +10,14 @@ import static io.althing.agent.World.V2;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.PolicySet;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.ActualWeights;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,12 +3,12 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.FreezeId;
-import io.althing.registry.FreezeRollouts;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.values.FreezeId;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

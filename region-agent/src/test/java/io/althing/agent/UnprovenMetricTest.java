@@ -5,9 +5,10 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Event;
-import io.althing.registry.RolloutId;
+import io.althing.agent.port.AgentStatus;
 import io.althing.registry.Vote;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;

@@ -2,12 +2,12 @@ package io.althing.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Command;
-import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.region.RegionAgents;
+import io.althing.registry.values.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,15 +3,15 @@ package io.althing.agent;
 import static io.althing.agent.World.AP;
 import static io.althing.agent.World.V2;
 
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
-import io.althing.registry.RolloutId;
-import io.althing.registry.RegionPolicy;
 
 /** A world in which single users come to ap-south, under a policy that the test writes. */
-abstract class UsersStory {
-    static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.05}, critical: true}";
+public abstract class UsersStory {
+    public static final String ERRORS = "{name: error_rate, kind: rate, bad: increase, promoteWithin: {absolute: 0.05}, critical: true}";
     static final String ACCURACY = "{name: accuracy, kind: rate, bad: decrease, promoteWithin: {absolute: 0.05}, labelWindow: 3s}";
     static final String BRISK = "interval: 1s, minSampleSize: 100, maxDuration: 20s";
     static final String QUARTER = steps("{setWeight: 25}, {pause: {duration: 10s}}");

@@ -6,10 +6,10 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Event;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

@@ -6,7 +6,7 @@ import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

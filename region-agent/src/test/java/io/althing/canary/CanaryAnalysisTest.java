@@ -3,8 +3,16 @@ package io.althing.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.canary.Standing.Role;
-import io.althing.canary.Threshold.Absolute;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Standing;
+import io.althing.canary.metric.Standing.Role;
+import io.althing.canary.metric.Threshold;
+import io.althing.canary.metric.Threshold.Absolute;
 import io.althing.serving.evidence.Arm;
 import java.math.BigDecimal;
 import java.time.Duration;

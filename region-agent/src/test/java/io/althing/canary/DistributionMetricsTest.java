@@ -3,7 +3,14 @@ package io.althing.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.althing.canary.Threshold.Ratio;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Standing;
+import io.althing.canary.metric.Threshold;
+import io.althing.canary.metric.Threshold.Ratio;
 import io.althing.serving.evidence.Arm;
 import java.math.BigDecimal;
 import java.time.Instant;

@@ -2,6 +2,9 @@ package io.althing.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.canary.metric.Cells;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.Scale;
 import io.althing.serving.evidence.Arm;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;

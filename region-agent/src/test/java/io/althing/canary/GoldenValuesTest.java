@@ -3,9 +3,15 @@ package io.althing.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.althing.canary.Threshold.OddsRatio;
-import io.althing.canary.Tuning.Onset;
-import io.althing.canary.Tuning.RateBet;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Threshold;
+import io.althing.canary.metric.Threshold.OddsRatio;
+import io.althing.canary.metric.Tuning;
+import io.althing.canary.metric.Tuning.Onset;
+import io.althing.canary.metric.Tuning.RateBet;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.serving.evidence.Arm;
 import java.math.BigDecimal;

@@ -2,8 +2,14 @@ package io.althing.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.canary.Tuning.Onset;
-import io.althing.canary.Tuning.RateBet;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Threshold;
+import io.althing.canary.metric.Tuning;
+import io.althing.canary.metric.Tuning.Onset;
+import io.althing.canary.metric.Tuning.RateBet;
 import io.althing.serving.evidence.Arm;
 import java.time.Instant;
 import java.util.List;

@@ -2,6 +2,14 @@ package io.althing.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Standing;
+import io.althing.canary.metric.Threshold;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,6 +2,11 @@ package io.althing.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Threshold;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Random;

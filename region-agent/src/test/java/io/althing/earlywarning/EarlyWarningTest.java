@@ -2,9 +2,9 @@ package io.althing.earlywarning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.canary.ArmCounts;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
+import io.althing.canary.metric.ArmCounts;
 import io.althing.earlywarning.EarlyWarning.Level;
 import io.althing.earlywarning.EarlyWarning.Settings;
 import io.althing.registry.evidence.LogWealth;

@@ -3,10 +3,10 @@ package io.althing.earlywarning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.canary.ReferenceProfile;
-import io.althing.canary.ReferenceSketch;
+import io.althing.canary.drift.ReferenceProfile;
+import io.althing.canary.drift.ReferenceSketch;
 import io.althing.codec.RecordJson;
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;

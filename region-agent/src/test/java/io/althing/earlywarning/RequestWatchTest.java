@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import io.althing.canary.AnswerShift;
-import io.althing.canary.ArmCounts;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
-import io.althing.canary.ReferenceProfile;
-import io.althing.canary.ReferenceSketch;
+import io.althing.canary.drift.AnswerShift;
+import io.althing.canary.drift.ReferenceProfile;
+import io.althing.canary.drift.ReferenceSketch;
+import io.althing.canary.metric.ArmCounts;
 import io.althing.codec.RecordJson;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.oip.RequestMetrics;

@@ -2,18 +2,18 @@ package io.althing.outside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
 import io.althing.serving.gateway.GatewaySettings;
 import io.althing.serving.onnx.OnnxRuntimeModels;
 import io.althing.serving.route.FileFenceStore;
-import io.althing.telemetry.FeedbackJoin;
-import io.althing.telemetry.LabelCounts;
-import io.althing.telemetry.Measured;
 import io.althing.telemetry.Telemetry;
-import io.althing.telemetry.TrafficMeters;
+import io.althing.telemetry.count.LabelCounts;
+import io.althing.telemetry.count.Measured;
+import io.althing.telemetry.feedback.FeedbackJoin;
+import io.althing.telemetry.meter.TrafficMeters;
 import io.althing.web.SharedSecret;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

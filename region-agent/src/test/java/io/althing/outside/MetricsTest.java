@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.telemetry.ArmWindow;
-import io.althing.telemetry.ArmWindow.LatencyCount;
-import io.althing.telemetry.PrometheusSource;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import io.althing.telemetry.StubPrometheus;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindow.LatencyCount;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

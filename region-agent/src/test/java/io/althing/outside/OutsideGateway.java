@@ -1,10 +1,10 @@
 package io.althing.outside;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.StepStart;
 import io.althing.canary.Verdict;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.serving.evidence.Arm;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,18 +2,18 @@ package io.althing.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import io.althing.registry.Windows;
-import io.althing.canary.HarmDirection;
-import io.althing.canary.MetricKind;
-import io.althing.canary.MetricSettings;
-import io.althing.registry.MetricRule;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Windows;
 import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

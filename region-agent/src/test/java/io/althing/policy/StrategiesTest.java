@@ -2,7 +2,7 @@ package io.althing.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,14 +3,15 @@ package io.althing.telemetry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit.Cause;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,8 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.io.UncheckedIOException;

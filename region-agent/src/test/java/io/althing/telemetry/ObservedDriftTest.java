@@ -4,14 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.RequestWatch;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
 import io.althing.serving.gateway.GatewaySettings;
 import io.althing.serving.route.FileFenceStore;
 import io.althing.serving.upstream.UpstreamRuntime;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import io.althing.web.SharedSecret;
 import io.vertx.core.Vertx;
 import java.net.URI;

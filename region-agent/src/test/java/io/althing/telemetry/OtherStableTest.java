@@ -2,9 +2,11 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.net.http.HttpClient;
 import java.time.Instant;
 import org.junit.jupiter.api.AfterEach;

@@ -2,6 +2,10 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.LabelCounts;
+import io.althing.telemetry.count.Outcomes;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,7 +1,8 @@
 package io.althing.telemetry;
 
 import com.sun.net.httpserver.HttpServer;
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;

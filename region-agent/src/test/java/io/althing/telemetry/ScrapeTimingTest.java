@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.prometheus.PrometheusCluster;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.net.http.HttpClient;
 import java.time.InstantSource;
 import java.util.List;

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.Bucketing;
 import io.althing.telemetry.StepUnits.Meeting;
-import java.util.List;
+import io.althing.telemetry.feedback.AwaitedRequests;
+import io.althing.telemetry.feedback.Snapshot;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 

@@ -2,14 +2,15 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,10 +2,11 @@ package io.althing.telemetry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.oip.RequestMetrics;
 import io.althing.serving.route.TrafficSplit;
+import io.althing.telemetry.count.Visits;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
 package io.althing.backup;
 
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

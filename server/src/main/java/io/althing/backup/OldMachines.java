@@ -2,12 +2,12 @@ package io.althing.backup;
 
 import io.althing.client.Tokens;
 import io.althing.local.KeptTokens;
-import io.althing.node.ConfigException;
-import io.althing.node.NodeConfig;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.node.config.NodeConfig;
+import io.althing.node.process.ConfigException;
 import io.althing.registry.Table;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.althing.controller;
 
 import io.althing.planner.Plan;
 import io.althing.planner.RolloutPlanner;
-import io.althing.registry.Command;
-import io.althing.registry.Proposal;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
 import io.althing.store.Consistency;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;

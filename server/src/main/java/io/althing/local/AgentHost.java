@@ -5,7 +5,7 @@ import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.node.MachinePort;
 import io.althing.raft.formation.HostPort;
-import io.althing.registry.Genesis;
+import io.althing.registry.region.Genesis;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.althing.local;
 
 import io.althing.certs.CertificateAuthority;
 import io.althing.certs.NodeDirectory;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

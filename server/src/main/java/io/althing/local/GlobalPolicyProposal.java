@@ -9,7 +9,7 @@ import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
 import io.althing.files.GitWorkTree;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.GlobalPolicy;
+import io.althing.registry.policy.GlobalPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

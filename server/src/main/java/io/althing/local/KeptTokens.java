@@ -3,7 +3,7 @@ package io.althing.local;
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
 import io.althing.files.EditedText;
-import io.althing.registry.Genesis;
+import io.althing.registry.region.Genesis;
 import io.althing.security.TokenFileFormat;
 import io.althing.web.SharedSecret;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.althing.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.node.MachinePort;
-import io.althing.registry.Genesis;
+import io.althing.registry.region.Genesis;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

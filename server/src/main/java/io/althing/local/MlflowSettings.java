@@ -1,8 +1,8 @@
 package io.althing.local;
 
-import io.althing.node.ConfigException;
-import io.althing.node.NodeConfig;
-import io.althing.node.TrackingConfig;
+import io.althing.node.config.NodeConfig;
+import io.althing.node.config.TrackingConfig;
+import io.althing.node.process.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.althing.local;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

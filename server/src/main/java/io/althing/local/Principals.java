@@ -2,10 +2,10 @@ package io.althing.local;
 
 import io.althing.client.JsonNodes;
 import io.althing.client.Tokens;
-import io.althing.registry.Actor;
-import io.althing.registry.Actor.Kind;
-import io.althing.registry.Actor.Role;
-import io.althing.registry.Region;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Actor.Kind;
+import io.althing.registry.values.Actor.Role;
+import io.althing.registry.values.Region;
 import io.althing.security.TokenEntry;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,8 @@
 package io.althing.node;
 
+import io.althing.node.process.Checks;
 import io.althing.raft.registry.JraftStore;
-import io.althing.registry.Activity;
+import io.althing.registry.command.Activity;
 import io.althing.store.ActivityLog;
 import io.althing.store.StoreStatus;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.althing.node;
 
+import io.althing.node.config.AgentConfig;
+import io.althing.node.process.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the agent's configuration every second, and puts its backends to use when they have changed. A faulty file changes nothing. */
-final class BackendWatch implements AutoCloseable {
+public final class BackendWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackendWatch.class);
     private static final Duration PULSE = Duration.ofSeconds(1);
     private static final int PULSES_BETWEEN_TRIES = 30;
@@ -31,12 +33,12 @@ final class BackendWatch implements AutoCloseable {
     private volatile Optional<String> fault = Optional.empty();
 
     /** Puts a configuration's entries to use, or none of them. */
-    interface Use {
+    public interface Use {
         void entriesOf(AgentConfig config) throws ConfigException, IOException;
     }
 
     /** @param started what the file said when the agent started */
-    BackendWatch(AgentConfig started, Use use) {
+    public BackendWatch(AgentConfig started, Use use) {
         this.started = started;
         this.used = started;
         this.use = use;
@@ -64,7 +66,7 @@ final class BackendWatch implements AutoCloseable {
         }, PULSE.toMillis(), PULSE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    void read(Path file) {
+    public void read(Path file) {
         try {
             AgentConfig now = AgentConfig.read(file);
             if (!now.entries().equals(used.entries())) {
@@ -87,14 +89,14 @@ final class BackendWatch implements AutoCloseable {
         fault = now;
     }
 
-    void moveIfDue(BooleanSupplier move) {
+    public void moveIfDue(BooleanSupplier move) {
         if (due.getAndUpdate(pulses -> Math.max(NEVER, pulses - 1)) == 0 && !move.getAsBoolean()) {
             due.compareAndSet(NEVER, PULSES_BETWEEN_TRIES);
         }
     }
 
     /** Why the file as it is written is not wholly in use. Any thread. */
-    Optional<String> fault() {
+    public Optional<String> fault() {
         return fault;
     }
 

@@ -2,13 +2,13 @@ package io.althing.node;
 
 import io.althing.raft.LeadershipListener;
 import io.althing.raft.registry.JraftStore;
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
 import io.althing.registry.FeatureLevel;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.NodeId;
 import io.althing.store.Consistency;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.althing.node;
 
 import io.althing.codec.RecordJson.Reading;
-import io.althing.console.PolicyLanguage;
+import io.althing.console.policy.PolicyLanguage;
 import io.althing.page.FieldChange;
 import io.althing.policy.PolicyDoubts;
 import io.althing.policy.PolicyFault;
 import io.althing.policy.PolicyFile;
 import io.althing.policy.WrittenPolicy;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;

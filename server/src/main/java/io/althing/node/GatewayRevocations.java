@@ -3,7 +3,7 @@ package io.althing.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.JsonNodes;
 import io.althing.files.DurableFiles;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.althing.web.Peers;
 import java.io.IOException;
 import java.net.URI;

@@ -1,8 +1,9 @@
 package io.althing.node;
 
+import io.althing.node.config.NodeConfig;
 import io.althing.raft.formation.Member;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.NodeId;
 import io.althing.store.StoreStatus;
 import java.net.URI;
 import java.util.LinkedHashSet;

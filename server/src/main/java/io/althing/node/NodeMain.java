@@ -23,26 +23,58 @@ import io.althing.http.Wire;
 import io.althing.mlflow.MlflowResource;
 import io.althing.mlflow.TrackingServer;
 import io.althing.mlflow.TrustedSources;
+import io.althing.node.config.KeyFiles;
+import io.althing.node.config.NodeConfig;
+import io.althing.node.config.TrackingConfig;
+import io.althing.node.process.Build;
+import io.althing.node.process.Checks;
+import io.althing.node.process.CloseStack;
+import io.althing.node.process.ConfigException;
+import io.althing.node.process.DataFormat;
+import io.althing.node.process.DataLock;
+import io.althing.node.process.DataOwner;
+import io.althing.node.process.DivergedException;
+import io.althing.node.process.Divergence;
+import io.althing.node.process.HeapWatch;
+import io.althing.node.process.OtherBuildException;
+import io.althing.node.process.PortException;
+import io.althing.node.process.ProcessExit;
+import io.althing.node.process.ServerProcess;
+import io.althing.node.process.StartupChecks;
+import io.althing.node.storage.ArchiveWatch;
+import io.althing.node.storage.AuditIndexFiles;
+import io.althing.node.storage.DiskReserve;
+import io.althing.node.storage.DiskRoom;
+import io.althing.node.storage.DiskWatch;
+import io.althing.node.storage.NodeArtifacts;
+import io.althing.node.storage.PeerDisks;
+import io.althing.node.trust.AuditKeys;
+import io.althing.node.trust.CertificateFiles;
+import io.althing.node.trust.CertificateWatch;
+import io.althing.node.trust.GenesisFiles;
+import io.althing.node.trust.RestoredMark;
+import io.althing.node.trust.TrustWatch;
+import io.althing.node.trust.WrongKeyException;
 import io.althing.planner.PlannerSettings;
 import io.althing.planner.RolloutPlanner;
-import io.althing.raft.FatalError;
 import io.althing.raft.RaftNode;
 import io.althing.raft.formation.StartRefused;
 import io.althing.raft.handover.Upgrade;
+import io.althing.raft.machine.FatalError;
 import io.althing.raft.registry.JraftStore;
 import io.althing.raft.transport.TlsFiles;
-import io.althing.registry.Activity;
 import io.althing.registry.BuildTooOld;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.registry.command.Activity;
+import io.althing.registry.region.Genesis;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import io.althing.replica.Admission;
 import io.althing.replica.ReplicaCheck;
-import io.althing.resource.ArtifactServices;
-import io.althing.resource.AuditServices;
-import io.althing.resource.ReplicationGroup;
 import io.althing.resource.Resources;
+import io.althing.resource.artifact.ArtifactServices;
+import io.althing.resource.audit.AuditServices;
+import io.althing.resource.cluster.ReplicationGroup;
 import io.althing.search.AuditIndex;
 import io.althing.search.StateSubjects;
 import io.althing.security.AgentPasses;
@@ -54,7 +86,7 @@ import io.althing.security.TokenFile;
 import io.althing.security.TokenFileException;
 import io.althing.store.ActivityLog;
 import io.althing.store.Ed25519Check;
-import io.althing.store.KeyValueFault;
+import io.althing.store.kv.KeyValueFault;
 import io.althing.web.Http;
 import io.althing.web.NodeTrust;
 import io.althing.web.Peers;
@@ -93,7 +125,7 @@ public final class NodeMain implements AutoCloseable {
     private final CloseStack closeStack;
     private final ApiServer server;
 
-    static NodeMain start(NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal) throws Exception {
+    public static NodeMain start(NodeConfig config, NodeSeams seams, Consumer<FatalError> onFatal) throws Exception {
         CloseStack closeStack = new CloseStack();
         try {
             return new NodeMain(closeStack, config, seams, onFatal);
@@ -108,7 +140,7 @@ public final class NodeMain implements AutoCloseable {
     }
 
     /** Opening the Raft log writes to it, and JRaft does not say why that failed. Real damage shows again once the other cause is gone. */
-    static Exception explained(Exception failure, Path data, long usableBytes, Predicate<Path> permitted) {
+    public static Exception explained(Exception failure, Path data, long usableBytes, Predicate<Path> permitted) {
         if (exitFor(failure) != ProcessExit.STATE_DAMAGED) {
             return failure;
         }
@@ -370,7 +402,7 @@ public final class NodeMain implements AutoCloseable {
                 NodeMain::exitFor);
     }
 
-    static ProcessExit exitFor(Exception failure) {
+    public static ProcessExit exitFor(Exception failure) {
         return switch (failure) {
             case StartRefused refused -> switch (refused.kind()) {
                 case WRONG_DIRECTORY -> ProcessExit.WRONG_CLUSTER;

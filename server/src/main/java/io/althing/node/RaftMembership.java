@@ -1,13 +1,13 @@
 package io.althing.node;
 
-import io.althing.raft.AdminFailure;
 import io.althing.raft.RaftNode;
 import io.althing.raft.formation.HostPort;
 import io.althing.raft.formation.Member;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
-import io.althing.resource.Membership;
+import io.althing.raft.member.AdminFailure;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
+import io.althing.resource.cluster.Membership;
 import io.althing.store.StoreFailure;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

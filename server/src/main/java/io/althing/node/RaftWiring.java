@@ -1,13 +1,15 @@
 package io.althing.node;
 
+import io.althing.node.config.NodeConfig;
+import io.althing.node.process.ConfigException;
 import io.althing.raft.formation.ClusterSeeds;
 import io.althing.raft.formation.HostPort;
 import io.althing.raft.formation.Member;
 import io.althing.raft.formation.RaftNodeConfig;
 import io.althing.raft.formation.RaftSettings;
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

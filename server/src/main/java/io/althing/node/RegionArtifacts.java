@@ -1,6 +1,6 @@
 package io.althing.node;
 
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.althing.serving.gateway.ArtifactSource;
 import io.althing.web.Http;
 import io.althing.web.Peers;

@@ -1,5 +1,7 @@
 package io.althing.node;
 
+import io.althing.node.config.ConfigFile;
+import io.althing.node.process.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,6 @@
 package io.althing.relay;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

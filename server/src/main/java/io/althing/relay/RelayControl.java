@@ -2,7 +2,7 @@ package io.althing.relay;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package io.althing.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.node.AgentConfig;
+import io.althing.node.config.AgentConfig;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.althing.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.console.PolicyLanguage;
-import io.althing.console.PolicyLanguage.Reading;
+import io.althing.console.policy.PolicyLanguage;
+import io.althing.console.policy.PolicyLanguage.Reading;
 import io.althing.page.FieldChange;
-import io.althing.registry.GlobalPolicy;
+import io.althing.registry.policy.GlobalPolicy;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

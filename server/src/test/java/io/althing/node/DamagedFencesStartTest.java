@@ -2,6 +2,9 @@ package io.althing.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.node.config.AgentConfig;
+import io.althing.node.config.KeyFiles;
+import io.althing.node.process.ProcessExit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

@@ -1,5 +1,6 @@
 package io.althing.node;
 
+import io.althing.node.config.NodeConfig;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.althing.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.althing.web.Peers;
 import io.althing.web.SharedSecret;
 import java.net.InetAddress;

@@ -2,8 +2,10 @@ package io.althing.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Genesis;
-import io.althing.registry.NodeId;
+import io.althing.node.config.NodeConfig;
+import io.althing.node.trust.GenesisFiles;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.NodeId;
 import io.althing.store.StoreStatus;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,6 +3,12 @@ package io.althing.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.node.config.AgentConfig;
+import io.althing.node.config.KeyFiles;
+import io.althing.node.config.NodeConfig;
+import io.althing.node.process.ConfigException;
+import io.althing.node.process.ProcessExit;
+import io.althing.node.trust.GenesisFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

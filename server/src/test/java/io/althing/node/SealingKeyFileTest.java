@@ -3,6 +3,9 @@ package io.althing.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.keys.SealingKeys;
+import io.althing.node.config.KeyFiles;
+import io.althing.node.trust.GenesisFiles;
+import io.althing.node.trust.TrustChange;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

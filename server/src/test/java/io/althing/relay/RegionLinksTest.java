@@ -2,7 +2,7 @@ package io.althing.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import io.althing.relay.RegionLinks.Link;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -15,7 +15,7 @@ import io.althing.files.JvmFlags;
 import io.althing.local.ClusterProcesses;
 import io.althing.local.ConfigFiles;
 import io.althing.local.Processes;
-import io.althing.node.AgentConfig;
+import io.althing.node.config.AgentConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

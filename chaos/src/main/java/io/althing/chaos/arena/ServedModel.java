@@ -14,7 +14,7 @@ import io.althing.demo.digits.Digits;
 import io.althing.demo.digits.DigitsModels;
 import io.althing.demo.digits.TrainedVersion;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.GlobalPolicy;
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.serving.oip.TensorSpec;
 import java.io.IOException;
 import java.net.URI;

@@ -1,9 +1,9 @@
 package io.althing.chaos.arena;
 
-import io.althing.node.ConfigException;
-import io.althing.node.NodeConfig;
 import io.althing.node.NodeMain;
 import io.althing.node.NodeSeams;
+import io.althing.node.config.NodeConfig;
+import io.althing.node.process.ConfigException;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -8,7 +8,7 @@ import io.althing.chaos.cluster.Scratch;
 import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
 import io.althing.client.UserError;
-import io.althing.node.ConfigException;
+import io.althing.node.process.ConfigException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

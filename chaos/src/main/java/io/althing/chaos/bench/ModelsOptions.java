@@ -4,7 +4,7 @@ import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeFiles;
 import io.althing.client.UserError;
 import io.althing.files.Trees;
-import io.althing.node.ConfigException;
+import io.althing.node.process.ConfigException;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.althing.chaos.bench;
 
 import io.althing.client.UserError;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.stream.IntStream;

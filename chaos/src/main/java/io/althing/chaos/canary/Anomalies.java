@@ -1,11 +1,11 @@
 package io.althing.chaos.canary;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
-import io.althing.canary.HarmDirection;
-import io.althing.canary.MetricKind;
-import io.althing.canary.MetricSettings;
-import io.althing.canary.Standing;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Standing;
 import io.althing.earlywarning.AnomalyWitness;
 import io.althing.serving.evidence.Arm;
 import java.math.BigDecimal;

@@ -3,9 +3,9 @@ package io.althing.chaos.canary;
 import static io.althing.chaos.canary.FigureTable.row;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
 import io.althing.canary.RateCounter;
-import io.althing.canary.Tuning;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.Tuning;
 import io.althing.serving.evidence.Arm;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,13 +1,13 @@
 package io.althing.chaos.canary;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
-import io.althing.canary.HarmDirection;
-import io.althing.canary.MetricKind;
-import io.althing.canary.MetricSettings;
-import io.althing.canary.ReferenceDrift;
-import io.althing.canary.ReferenceSketch;
-import io.althing.canary.Standing;
+import io.althing.canary.drift.ReferenceDrift;
+import io.althing.canary.drift.ReferenceSketch;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Standing;
 import io.althing.serving.evidence.Arm;
 import java.math.BigDecimal;
 import java.util.List;

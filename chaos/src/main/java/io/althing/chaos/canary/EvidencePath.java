@@ -1,7 +1,7 @@
 package io.althing.chaos.canary;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
+import io.althing.canary.metric.CanarySettings;
 import io.althing.chaos.canary.Setup.Traffic;
 import io.althing.chart.Plot;
 import io.althing.chart.Svg;

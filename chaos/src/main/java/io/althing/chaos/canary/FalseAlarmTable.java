@@ -4,8 +4,8 @@ import static io.althing.chaos.canary.FigureTable.NONE;
 import static io.althing.chaos.canary.FigureTable.row;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
-import io.althing.canary.Tuning;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.Tuning;
 import java.util.ArrayList;
 import java.util.List;
 

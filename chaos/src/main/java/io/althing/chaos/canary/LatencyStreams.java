@@ -1,11 +1,11 @@
 package io.althing.chaos.canary;
 
-import io.althing.canary.ArmCounts;
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
-import io.althing.canary.Limits;
-import io.althing.canary.MetricSettings;
-import io.althing.canary.Threshold;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Threshold;
 import io.althing.serving.evidence.Arm;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.althing.chaos.canary;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
-import io.althing.canary.Limits;
 import io.althing.canary.Check;
-import io.althing.canary.Threshold;
 import io.althing.canary.Verdict;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.Threshold;
 import io.althing.chaos.canary.Setup.Traffic;
 import java.math.BigDecimal;
 import java.util.ArrayList;

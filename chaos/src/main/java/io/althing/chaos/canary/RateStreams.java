@@ -1,8 +1,8 @@
 package io.althing.chaos.canary;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
 import io.althing.canary.RateCounter;
+import io.althing.canary.metric.CanarySettings;
 import io.althing.serving.evidence.Arm;
 import java.util.ArrayList;
 import java.util.List;

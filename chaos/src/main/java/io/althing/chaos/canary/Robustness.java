@@ -1,13 +1,13 @@
 package io.althing.chaos.canary;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
-import io.althing.canary.HarmDirection;
-import io.althing.canary.MetricKind;
-import io.althing.canary.MetricSettings;
-import io.althing.canary.Standing;
 import io.althing.canary.StepStart;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Standing;
 import io.althing.chaos.canary.Setup.Traffic;
 import io.althing.serving.evidence.Arm;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.althing.chaos.canary;
 
-import io.althing.canary.Alpha;
-import io.althing.canary.ArmCounts;
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
-import io.althing.canary.HarmDirection;
-import io.althing.canary.Limits;
-import io.althing.canary.MetricKind;
-import io.althing.canary.MetricSettings;
-import io.althing.canary.Standing;
 import io.althing.canary.StepStart;
-import io.althing.canary.Threshold;
+import io.althing.canary.metric.Alpha;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Standing;
+import io.althing.canary.metric.Threshold;
 import io.althing.serving.evidence.Arm;
 import java.math.BigDecimal;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package io.althing.chaos.canary;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
-import io.althing.canary.MetricSettings;
 import io.althing.canary.StepStart;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.MetricSettings;
 import io.althing.serving.evidence.Arm;
 import java.util.List;
 import java.util.Map;

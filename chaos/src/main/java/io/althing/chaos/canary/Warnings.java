@@ -1,8 +1,8 @@
 package io.althing.chaos.canary;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
+import io.althing.canary.metric.CanarySettings;
 import io.althing.chaos.canary.Setup.Traffic;
 import io.althing.earlywarning.EarlyWarning;
 import io.althing.earlywarning.EarlyWarning.Level;

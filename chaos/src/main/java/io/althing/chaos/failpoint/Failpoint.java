@@ -50,7 +50,7 @@ public record Failpoint(String name, String place, String type, String method, W
                 new Failpoint("after-write-batch", "after a batch of applied entries was written", STATE, "write",
                         When.AFTER, Victim.ANY, Provoked.BY_LOAD),
                 new Failpoint("before-answer", "after a write was applied, before whoever asked for it is answered",
-                        RAFT + "ProposalClosure", "applied", When.BEFORE, Victim.LEADER, Provoked.BY_LOAD),
+                        RAFT + "machine.ProposalClosure", "applied", When.BEFORE, Victim.LEADER, Provoked.BY_LOAD),
                 new Failpoint("entries-appended", "after entries were synced to the log, before that is told", JRAFT
                         + "RocksDBLogStorage", "appendEntries", When.AFTER, Victim.ANY, Provoked.BY_LOAD),
                 new Failpoint("before-request", "before a request is handed to the network", WIRE + "PeerLink",

@@ -5,7 +5,7 @@ import io.althing.chaos.check.HistoryChecks;
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.fault.Fault.Begun;
-import io.althing.node.ProcessExit;
+import io.althing.node.process.ProcessExit;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import io.althing.chaos.cluster.Waiting;
 import io.althing.chaos.fault.Fault.Begun;
 import io.althing.chaos.fault.Fault.Need;
 import io.althing.client.UserError;
-import io.althing.node.ProcessExit;
+import io.althing.node.process.ProcessExit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Actor;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,9 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Actor.Kind;
-import io.althing.registry.Actor.Role;
-import io.althing.registry.Region;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Actor.Kind;
+import io.althing.registry.values.Actor.Role;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

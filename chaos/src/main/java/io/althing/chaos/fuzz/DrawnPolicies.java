@@ -1,16 +1,16 @@
 package io.althing.chaos.fuzz;
 
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.Actor;
-import io.althing.registry.Boundary;
-import io.althing.registry.Finding;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.MetricRule;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.RegionPolicy.Step;
-import io.althing.registry.Sha256;
-import io.althing.registry.Window;
+import io.althing.registry.policy.Boundary;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.policy.Window;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -12,7 +12,7 @@ import io.althing.demo.traffic.Traffic;
 import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
 import io.althing.local.Ports;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import io.althing.web.Http;
 import io.althing.web.Peers;
 import io.althing.web.SharedSecret;

@@ -1,12 +1,12 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.registry.Command;
-import io.althing.registry.Region;
-import io.althing.registry.ReportAlarm;
-import io.althing.registry.Sha256;
-import io.althing.registry.Signature;
-import io.althing.registry.SignatureCheck;
-import io.althing.registry.SignedStatement;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.ReportAlarm;
+import io.althing.registry.command.SignedStatement;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.SignatureCheck;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HashMap;

@@ -1,17 +1,17 @@
 package io.althing.chaos.fuzz;
 
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
 import io.althing.registry.Lineage;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

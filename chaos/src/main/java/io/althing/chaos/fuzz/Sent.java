@@ -1,6 +1,6 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.registry.Proposal;
+import io.althing.registry.command.Proposal;
 import io.althing.store.LogRecord;
 
 /** A request as it stands in the log. */

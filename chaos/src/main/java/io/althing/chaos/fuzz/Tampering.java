@@ -1,7 +1,7 @@
 package io.althing.chaos.fuzz;
 
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -1,8 +1,8 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.store.KeyValue;
-import io.althing.store.MemoryKeyValue;
-import io.althing.store.WriteSet;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.MemoryKeyValue;
+import io.althing.store.kv.WriteSet;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,10 +5,10 @@ import io.althing.planner.Plan;
 import io.althing.planner.PlannerSettings;
 import io.althing.planner.RolloutPlanner;
 import io.althing.registry.Clock;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.util.Optional;
 
 /**

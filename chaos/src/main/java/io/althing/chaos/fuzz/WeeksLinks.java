@@ -1,13 +1,13 @@
 package io.althing.chaos.fuzz;
 
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.Command;
-import io.althing.registry.JournalRef;
-import io.althing.registry.LocalRollback;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.region.JournalRef;
+import io.althing.registry.region.LocalRollback;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,11 +2,11 @@ package io.althing.chaos.fuzz;
 
 import io.althing.chaos.promise.WallClock;
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.RegionPolicy.Step;
-import io.althing.registry.Window;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.policy.Window;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.althing.chaos.fuzz;
 
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.Command;
 import io.althing.registry.Deadline;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Region;
 import java.util.Optional;
 
 /** People who open votes, and hold, release, add and remove regions or declare them absent. One thread. */

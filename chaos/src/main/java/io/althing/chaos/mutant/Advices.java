@@ -1,7 +1,7 @@
 package io.althing.chaos.mutant;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.serving.route.TrafficSplit;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,11 +5,11 @@ import static io.althing.chaos.mutant.Mutants.method;
 import static io.althing.chaos.mutant.Mutants.planted;
 import static io.althing.chaos.mutant.Mutants.woven;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Applied;
-import io.althing.registry.Command;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.Actor;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -23,7 +23,7 @@ final class Holes {
 
     static List<Mutant> all() {
         return List.of(
-                hole("weighs-anything", "a request may have any size and hold any number", "Bounds",
+                hole("weighs-anything", "a request may have any size and hold any number", "command.Bounds",
                         woven("refusal", Advices.Empty.class)),
                 hole("reads-no-ranges", "a policy may hold any number", "rules.PolicyRules",
                         woven("faults", Advices.NoneOfThem.class)),
@@ -38,7 +38,7 @@ final class Holes {
                 hole("takes-old-files", "a signed policy can be proposed again by whoever has it",
                         "rules.PolicyEvolution",
                         calls("proposed", method(Applied.class, "index"), planted("never", Applied.class))),
-                hole("signs-half", "a signature covers a part of its command", "SignedStatement",
+                hole("signs-half", "a signature covers a part of its command", "command.SignedStatement",
                         woven("of", Advices.HalfOfIt.class)),
                 hole("forgets-whom-it-acts-for", "a person approves through a service what the same person asked for",
                         "rules.Approvals",

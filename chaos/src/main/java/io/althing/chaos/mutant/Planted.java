@@ -3,22 +3,22 @@ package io.althing.chaos.mutant;
 import io.althing.agent.journal.JournalAct;
 import io.althing.audit.CompactRange;
 import io.althing.audit.TreeNode;
-import io.althing.registry.Actor;
-import io.althing.registry.Applied;
-import io.althing.registry.Command;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.Sha256;
 import io.althing.registry.StateDelta;
-import io.althing.registry.VersionId;
-import io.althing.registry.Window;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
+import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.RouteTarget;
 import io.althing.store.LogRecord;
 import io.althing.store.Receipt;
@@ -237,7 +237,7 @@ public final class Planted {
     /** What is answered for an entry that is committed and applied. */
     public static CompletableFuture<?> acknowledged(long index) {
         try {
-            Constructor<?> applied = Class.forName("io.althing.raft.ProposalClosure$Outcome$Applied")
+            Constructor<?> applied = Class.forName("io.althing.raft.machine.ProposalClosure$Outcome$Applied")
                     .getDeclaredConstructors()[0];
             applied.setAccessible(true);
             return CompletableFuture.completedFuture(applied.newInstance(index, 0L,

@@ -8,11 +8,11 @@ import static net.bytebuddy.matcher.ElementMatchers.nameStartsWith;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
 import io.althing.registry.ModelVersion;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.Window;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +92,8 @@ final class RuleBugs {
                         "io.althing.store.Applier$Application",
                         within("personal", Optional.class.getName(), "isPresent", planted("absent", Optional.class)),
                         new Where.Commands()),
-                new Mutant("stretches-windows", "windows are longer when clocks change", "io.althing.registry.Window",
+                new Mutant("stretches-windows", "windows are longer when clocks change",
+                        "io.althing.registry.policy.Window",
                         within("openUntil", Window.class.getName(), "reached",
                                 planted("byOneOffset", Window.class, long.class)),
                         new Where.Commands()));

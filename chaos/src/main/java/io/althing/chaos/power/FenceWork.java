@@ -1,7 +1,7 @@
 package io.althing.chaos.power;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.FileFenceStore;
 import java.nio.file.Path;

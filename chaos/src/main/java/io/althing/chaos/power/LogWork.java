@@ -2,11 +2,11 @@ package io.althing.chaos.power;
 
 import io.althing.chaos.stores.Stores;
 import io.althing.raft.registry.JraftStore;
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.NodeId;
 import io.althing.store.Receipt;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.althing.chaos.power;
 
 import io.althing.rocks.RocksKeyValue;
-import io.althing.store.KeyValue;
-import io.althing.store.WriteSet;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.WriteSet;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.function.LongConsumer;

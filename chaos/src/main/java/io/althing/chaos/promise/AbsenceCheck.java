@@ -1,12 +1,12 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Proposal;
-import io.althing.registry.Region;
-import io.althing.registry.Sha256;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

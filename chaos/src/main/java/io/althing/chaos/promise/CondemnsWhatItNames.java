@@ -1,11 +1,11 @@
 package io.althing.chaos.promise;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
 import io.althing.registry.Freeze;
-import io.althing.registry.FreezeId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.FreezeId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,12 +1,12 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,12 +1,12 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Region;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

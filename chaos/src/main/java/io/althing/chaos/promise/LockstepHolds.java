@@ -1,13 +1,13 @@
 package io.althing.chaos.promise;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Region;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Actor;
 import io.althing.registry.Clock;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.RolloutId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.althing.chaos.promise;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;

@@ -1,11 +1,11 @@
 package io.althing.chaos.promise;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Event;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.command.Event;
 import io.althing.registry.rules.Policies;
 import java.util.function.Consumer;
 

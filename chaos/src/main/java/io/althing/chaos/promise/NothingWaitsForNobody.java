@@ -1,13 +1,13 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Event;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.RolloutId;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,13 +1,13 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Event;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

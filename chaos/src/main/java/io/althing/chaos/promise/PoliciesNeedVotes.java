@@ -1,11 +1,11 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.function.Consumer;
 

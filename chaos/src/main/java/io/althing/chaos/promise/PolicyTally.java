@@ -1,7 +1,7 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.values.Region;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

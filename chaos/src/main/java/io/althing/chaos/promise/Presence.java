@@ -1,7 +1,7 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.Region;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Region;
 import java.util.Set;
 import java.util.TreeSet;
 

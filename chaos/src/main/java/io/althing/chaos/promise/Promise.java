@@ -1,6 +1,6 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
 import java.util.function.Consumer;
 
 /** A quarantined version is rolled out, or promoted in full, only by a command that says "despite its quarantine". */

@@ -1,13 +1,13 @@
 package io.althing.chaos.promise;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;

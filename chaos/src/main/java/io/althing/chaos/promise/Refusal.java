@@ -1,9 +1,9 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.Actor;
 
 /** A command that was refused, and why. */
 public record Refusal(Actor actor, Command command, Rejection why, RegistryState state) {

@@ -1,14 +1,14 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.JournalRef;
-import io.althing.registry.LocalRollback;
-import io.althing.registry.Proposal;
-import io.althing.registry.Region;
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.region.JournalRef;
+import io.althing.registry.region.LocalRollback;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

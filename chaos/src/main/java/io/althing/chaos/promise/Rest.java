@@ -6,8 +6,8 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.VersionId;
 import java.util.Optional;
 
 /** Once everybody has done what was asked, every rollout has ended, and every region serves what it should or says why it cannot. */

@@ -1,9 +1,9 @@
 package io.althing.chaos.promise;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Region;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Vote;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

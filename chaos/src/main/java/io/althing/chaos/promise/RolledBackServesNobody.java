@@ -1,18 +1,18 @@
 package io.althing.chaos.promise;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RollbackVote;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;

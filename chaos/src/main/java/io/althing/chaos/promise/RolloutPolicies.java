@@ -1,10 +1,10 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
 import java.util.List;
 

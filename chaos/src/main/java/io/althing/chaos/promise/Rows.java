@@ -1,10 +1,10 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Applied;
 import io.althing.registry.Clock;
 import io.althing.registry.RegistryState;
 import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
+import io.althing.registry.region.Applied;
 import io.althing.store.LogRecord;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.PolicyState;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.PolicyState;
 import io.althing.registry.rules.Policies;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.Finding;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.Finding;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -1,11 +1,11 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.RolloutId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Window;
+import io.althing.registry.policy.Window;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;

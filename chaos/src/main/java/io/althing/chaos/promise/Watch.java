@@ -1,10 +1,10 @@
 package io.althing.chaos.promise;
 
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Outcome;
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
 import io.althing.store.LogRecord;
 import java.util.List;
 import java.util.Optional;

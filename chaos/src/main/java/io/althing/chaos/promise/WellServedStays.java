@@ -1,17 +1,17 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.Table;
-import io.althing.registry.Window;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.Window;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

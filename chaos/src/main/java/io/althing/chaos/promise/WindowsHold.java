@@ -1,8 +1,8 @@
 package io.althing.chaos.promise;
 
-import io.althing.registry.Event;
 import io.althing.registry.Table;
-import io.althing.registry.Windows;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.Windows;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.althing.chaos.proxy;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
 import io.althing.serving.gateway.GatewaySettings;
@@ -26,10 +26,10 @@ import io.althing.serving.runtime.ServerProcess;
 import io.althing.serving.runtime.WantedVersion;
 import io.althing.serving.upstream.JsonFallback;
 import io.althing.serving.upstream.TensorConnector;
-import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
-import io.althing.telemetry.TrafficMeters;
 import io.althing.telemetry.Watches;
+import io.althing.telemetry.feedback.FeedbackJoin;
+import io.althing.telemetry.meter.TrafficMeters;
 import io.althing.watch.VersionWatch;
 import io.althing.web.SharedSecret;
 import io.micrometer.prometheusmetrics.PrometheusConfig;

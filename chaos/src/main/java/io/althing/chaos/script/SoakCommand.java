@@ -6,7 +6,7 @@ import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.fault.Fault;
 import io.althing.chaos.fault.Faults;
 import io.althing.chaos.history.History;
-import io.althing.cli.NamedDirectory;
+import io.althing.cli.view.NamedDirectory;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;

@@ -8,7 +8,7 @@ import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.files.EditedText;
 import io.althing.policy.YamlText;
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.web.NodeTrust;
 import io.althing.web.SharedSecret;
 import java.io.IOException;

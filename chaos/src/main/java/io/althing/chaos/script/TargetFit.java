@@ -9,7 +9,7 @@ import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
 import io.althing.client.UserError;
-import io.althing.registry.GlobalPolicy;
+import io.althing.registry.policy.GlobalPolicy;
 import io.althing.web.Http;
 import java.net.URI;
 import java.net.http.HttpClient;

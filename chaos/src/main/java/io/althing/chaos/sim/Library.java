@@ -1,13 +1,13 @@
 package io.althing.chaos.sim;
 
-import io.althing.agent.Signer;
+import io.althing.agent.port.Signer;
 import io.althing.codec.Codecs;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.Command;
-import io.althing.registry.Region;
-import io.althing.registry.Signature;
-import io.althing.registry.SignatureCheck;
-import io.althing.registry.SignedStatement;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.SignedStatement;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.SignatureCheck;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

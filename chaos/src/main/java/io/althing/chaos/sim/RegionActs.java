@@ -1,9 +1,9 @@
 package io.althing.chaos.sim;
 
 import io.althing.chaos.sim.part.SimPeople;
-import io.althing.registry.Command;
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.util.Optional;
 
 /** What people ask for when a region comes or goes. Its replica stays in the simulated log, whatever the registry says of its node. */

@@ -3,7 +3,7 @@ package io.althing.chaos.strategy;
 import io.althing.canary.SampleRatio;
 import io.althing.client.EventStream.Occurred;
 import io.althing.demo.traffic.Sample;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.althing.chaos.strategy;
 
 import io.althing.demo.traffic.Sample;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.althing.chaos.strategy;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.demo.step.DemoContext;
 import io.althing.demo.traffic.Sample;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -18,7 +18,7 @@ import io.althing.demo.traffic.Traffic;
 import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
 import io.althing.local.Ports;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.althing.chaos.strategy;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

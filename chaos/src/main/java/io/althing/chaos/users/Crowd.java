@@ -2,7 +2,7 @@ package io.althing.chaos.users;
 
 import io.althing.chaos.sim.time.Agenda;
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.FeedbackSink.Feedback;
 import io.vertx.core.MultiMap;

@@ -1,7 +1,7 @@
 package io.althing.chaos.users;
 
-import io.althing.agent.AgentStatus;
-import io.althing.canary.ArmCounts;
+import io.althing.agent.port.AgentStatus;
+import io.althing.canary.metric.ArmCounts;
 import io.althing.chaos.sim.promise.Breaches;
 import io.althing.chaos.sim.time.Agenda;
 import io.althing.registry.CanaryShare;

@@ -1,6 +1,6 @@
 package io.althing.chaos.users;
 
-import io.althing.agent.AgentStatus;
+import io.althing.agent.port.AgentStatus;
 import io.althing.chaos.sim.promise.Breaches;
 import io.althing.chaos.sim.time.Agenda;
 import io.althing.serving.gateway.FeedbackSink.Fate;

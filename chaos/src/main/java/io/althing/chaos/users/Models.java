@@ -1,9 +1,9 @@
 package io.althing.chaos.users;
 
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.IoSchema;
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.ModelSchema;

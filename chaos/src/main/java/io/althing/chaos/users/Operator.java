@@ -2,12 +2,12 @@ package io.althing.chaos.users;
 
 import io.althing.chaos.sim.part.SimPeople;
 import io.althing.chaos.sim.part.SimPeople.Wish;
-import io.althing.registry.Command;
-import io.althing.registry.Finding;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.Finding;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.values.RolloutId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

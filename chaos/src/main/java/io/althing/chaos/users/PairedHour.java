@@ -1,8 +1,8 @@
 package io.althing.chaos.users;
 
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.Boundary;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.Boundary;
 import io.althing.registry.rules.VoteCounting;
 import io.althing.serving.evidence.ProbationEvidence;
 import io.althing.serving.evidence.ProbationEvidence.Result;

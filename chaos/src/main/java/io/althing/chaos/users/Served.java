@@ -1,12 +1,12 @@
 package io.althing.chaos.users;
 
-import io.althing.agent.Observations;
-import io.althing.agent.VersionHost;
+import io.althing.agent.port.Observations;
+import io.althing.agent.port.VersionHost;
 import io.althing.chaos.sim.part.Metrics;
 import io.althing.chaos.sim.part.SimGateway;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
@@ -20,8 +20,8 @@ import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.TrafficRouter;
 import io.althing.serving.runtime.ModelLoadException;
-import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;

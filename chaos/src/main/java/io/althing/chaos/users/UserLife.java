@@ -1,16 +1,16 @@
 package io.althing.chaos.users;
 
-import io.althing.agent.AgentStatus;
+import io.althing.agent.port.AgentStatus;
 import io.althing.chaos.sim.Library;
 import io.althing.chaos.sim.promise.Breach;
 import io.althing.chaos.sim.promise.Breaches;
 import io.althing.chaos.sim.time.Agenda;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.ActualWeights;
 import java.time.Duration;
 import java.util.List;

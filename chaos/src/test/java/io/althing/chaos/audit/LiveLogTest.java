@@ -26,7 +26,7 @@ import io.althing.client.Tokens;
 import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
 import io.althing.local.Ports;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.althing.chaos.drill;
 
 import io.althing.chaos.cluster.LoopbackCluster;
-import io.althing.node.ProcessExit;
+import io.althing.node.process.ProcessExit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

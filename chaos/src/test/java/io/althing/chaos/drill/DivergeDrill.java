@@ -7,7 +7,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
-import io.althing.node.ProcessExit;
+import io.althing.node.process.ProcessExit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

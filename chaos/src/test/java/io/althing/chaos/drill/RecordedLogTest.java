@@ -7,7 +7,7 @@ import io.althing.registry.rules.Registry;
 import io.althing.store.Applier;
 import io.althing.store.Ed25519Check;
 import io.althing.store.LogRecord;
-import io.althing.store.MemoryKeyValue;
+import io.althing.store.kv.MemoryKeyValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

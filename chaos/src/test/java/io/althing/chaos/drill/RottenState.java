@@ -1,8 +1,8 @@
 package io.althing.chaos.drill;
 
 import io.althing.rocks.RocksKeyValue;
-import io.althing.store.KeyValue;
-import io.althing.store.WriteSet;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.WriteSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.Waiting;
 import io.althing.client.ApiRequest;
 import io.althing.files.Trees;
-import io.althing.node.ProcessExit;
+import io.althing.node.process.ProcessExit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -48,8 +48,8 @@ class FailpointsTest {
 
     @Test
     void a_class_without_failpoints_is_left_as_it_is() throws Exception {
-        assertThat(FailpointAgent.woven(getClass().getClassLoader(), "io.althing.raft.Proposer",
-                bytes("io.althing.raft.Proposer"))).isNull();
+        assertThat(FailpointAgent.woven(getClass().getClassLoader(), "io.althing.raft.request.Proposer",
+                bytes("io.althing.raft.request.Proposer"))).isNull();
     }
 
     @Test

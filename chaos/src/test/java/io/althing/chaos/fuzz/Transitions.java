@@ -1,12 +1,12 @@
 package io.althing.chaos.fuzz;
 
-import io.althing.registry.Command;
-import io.althing.registry.CommandScope;
 import io.althing.registry.Deadline;
-import io.althing.registry.Event;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.CommandScope;
+import io.althing.registry.command.Event;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

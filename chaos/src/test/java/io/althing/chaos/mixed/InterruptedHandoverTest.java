@@ -12,7 +12,7 @@ import io.althing.raft.formation.Member;
 import io.althing.raft.handover.LoneNode;
 import io.althing.raft.handover.ReleasedCluster;
 import io.althing.registry.FeatureLevel;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.althing.store.StoreStatus;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.althing.chaos.cluster.Waiting;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.UserError;
-import io.althing.node.ProcessExit;
+import io.althing.node.process.ProcessExit;
 import io.althing.registry.FeatureLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;

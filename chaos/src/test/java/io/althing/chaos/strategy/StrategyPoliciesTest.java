@@ -3,7 +3,7 @@ package io.althing.chaos.strategy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.policy.PolicyFile;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

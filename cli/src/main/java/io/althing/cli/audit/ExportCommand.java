@@ -16,7 +16,7 @@ import io.althing.client.JsonNodes;
 import io.althing.client.RateLimit;
 import io.althing.client.UserError;
 import io.althing.files.Trees;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;

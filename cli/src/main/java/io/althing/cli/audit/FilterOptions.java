@@ -5,7 +5,7 @@ import io.althing.audit.entry.EntryFilter;
 import io.althing.cli.options.TimeOption;
 import io.althing.client.UserError;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Command;
+import io.althing.registry.command.Command;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.EnumMap;

@@ -1,11 +1,11 @@
 package io.althing.cli.canary;
 
-import io.althing.canary.ReferenceProfile;
-import io.althing.canary.ReferenceSketch;
+import io.althing.canary.drift.ReferenceProfile;
+import io.althing.canary.drift.ReferenceSketch;
 import io.althing.client.UserError;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.ReferenceBlob;
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

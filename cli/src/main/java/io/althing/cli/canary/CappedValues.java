@@ -1,7 +1,7 @@
 package io.althing.cli.canary;
 
-import io.althing.canary.CanarySettings;
-import io.althing.canary.MetricKind;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.MetricKind;
 import io.althing.serving.evidence.Arm;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -1,12 +1,12 @@
 package io.althing.cli.canary;
 
-import io.althing.agent.MetricWords;
+import io.althing.agent.analysis.MetricWords;
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
 import io.althing.canary.Check;
-import io.althing.canary.MetricSettings;
 import io.althing.canary.Verdict;
-import io.althing.registry.RegionPolicy;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.registry.policy.RegionPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.althing.cli.canary;
 
 import io.althing.canary.Check;
 import io.althing.canary.MetricCounts;
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.althing.cli.canary;
 
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.CountedUnits;
-import io.althing.canary.MetricSettings;
+import io.althing.canary.metric.MetricSettings;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.evidence.LongSet;
 import java.util.HashMap;

@@ -15,7 +15,7 @@ import io.althing.client.TerminalWriter;
 import io.althing.client.Tokens;
 import io.althing.client.UserError;
 import io.althing.local.ClusterHome;
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.web.SharedSecret;
 import java.io.IOException;
 import java.io.PrintWriter;

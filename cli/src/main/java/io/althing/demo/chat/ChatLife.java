@@ -11,7 +11,7 @@ import io.althing.demo.step.Rollouts;
 import io.althing.demo.traffic.Traffic;
 import io.althing.local.ClusterFiles;
 import io.althing.local.LocalCluster;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.althing.serving.openai.Preset;
 import io.althing.serving.openai.StandIn;
 import io.vertx.core.Vertx;

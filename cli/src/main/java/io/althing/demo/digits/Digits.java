@@ -1,6 +1,6 @@
 package io.althing.demo.digits;
 
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

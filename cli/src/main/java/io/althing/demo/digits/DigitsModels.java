@@ -1,6 +1,6 @@
 package io.althing.demo.digits;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.TensorSpec;
 import java.math.BigDecimal;

@@ -1,7 +1,7 @@
 package io.althing.demo.digits;
 
 import ai.onnx.proto.OnnxMl.ModelProto;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import org.tribuo.ONNXExportable;
 
 /** A model in ONNX form. Equal training gives equal bytes: what Tribuo notes about the time and machine of a training is left out. */

@@ -1,7 +1,7 @@
 package io.althing.demo.digits;
 
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.ModelSchema;
 import java.util.Collections;
 import java.util.Map;

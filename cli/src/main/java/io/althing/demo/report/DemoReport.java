@@ -6,7 +6,7 @@ import io.althing.demo.step.Story;
 import io.althing.demo.step.Timeline;
 import io.althing.demo.traffic.TrafficLog;
 import io.althing.page.Page;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

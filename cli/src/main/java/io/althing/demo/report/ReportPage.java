@@ -4,7 +4,7 @@ import io.althing.client.EventStream.Occurred;
 import io.althing.demo.step.EvidenceLog;
 import io.althing.demo.step.Timeline;
 import io.althing.demo.traffic.Sample;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

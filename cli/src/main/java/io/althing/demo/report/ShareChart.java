@@ -4,7 +4,7 @@ import io.althing.chart.Plot;
 import io.althing.chart.Svg;
 import io.althing.chart.Svg.Point;
 import io.althing.demo.traffic.Sample;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

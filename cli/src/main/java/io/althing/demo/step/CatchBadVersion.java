@@ -5,7 +5,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.EventStream.Occurred;
 import io.althing.demo.traffic.Sample;
 import io.althing.demo.traffic.TrafficLog;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

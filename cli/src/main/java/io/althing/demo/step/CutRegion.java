@@ -6,7 +6,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.local.ClusterFiles;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

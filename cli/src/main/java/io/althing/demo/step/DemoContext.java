@@ -4,7 +4,7 @@ import io.althing.client.ApiClient;
 import io.althing.demo.digits.Digits;
 import io.althing.demo.traffic.Traffic;
 import io.althing.local.LocalCluster;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.nio.file.Path;
 
 /**

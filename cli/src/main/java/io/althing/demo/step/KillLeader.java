@@ -7,7 +7,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.UserError;
 import io.althing.local.ClusterFiles;
 import io.althing.local.Processes.Running;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -17,7 +17,7 @@ import io.althing.client.ApiResponse;
 import io.althing.client.EventStream.Occurred;
 import io.althing.client.JsonNodes;
 import io.althing.codec.AuditEntryCodec;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

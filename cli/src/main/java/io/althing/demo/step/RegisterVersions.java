@@ -7,7 +7,7 @@ import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.demo.digits.TrainedVersion;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import io.althing.serving.oip.TensorSpec;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.althing.demo.step;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -6,7 +6,7 @@ import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.althing.demo.traffic;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.time.Instant;
 
 /**

@@ -2,7 +2,7 @@ package io.althing.demo.traffic;
 
 import io.althing.demo.digits.Digit;
 import io.althing.local.LocalCluster;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.http.HttpClient;

@@ -2,7 +2,7 @@ package io.althing.cli.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

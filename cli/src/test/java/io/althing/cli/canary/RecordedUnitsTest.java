@@ -2,14 +2,14 @@ package io.althing.cli.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.canary.ArmCounts;
 import io.althing.canary.CanaryAnalysis;
-import io.althing.canary.CanarySettings;
-import io.althing.canary.Limits;
 import io.althing.canary.MetricCounts;
-import io.althing.canary.MetricSettings;
 import io.althing.canary.StepStart;
-import io.althing.canary.Threshold;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.Limits;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Threshold;
 import io.althing.serving.evidence.Arm;
 import java.io.IOException;
 import java.nio.file.Files;

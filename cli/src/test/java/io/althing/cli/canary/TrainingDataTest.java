@@ -2,13 +2,13 @@ package io.althing.cli.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.canary.ReferenceDrift;
-import io.althing.canary.ReferenceProfile;
-import io.althing.canary.ReferenceSketch;
+import io.althing.canary.drift.ReferenceDrift;
+import io.althing.canary.drift.ReferenceProfile;
+import io.althing.canary.drift.ReferenceSketch;
 import io.althing.codec.RecordJson;
 import io.althing.earlywarning.ReferenceBlob;
 import io.althing.earlywarning.RequestWatch;
-import io.althing.registry.Blob;
+import io.althing.registry.values.Blob;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.oip.RequestMetrics;
 import io.althing.telemetry.Sighting;

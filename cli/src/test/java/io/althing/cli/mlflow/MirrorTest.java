@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpServer;
 import io.althing.client.JsonNodes;
 import io.althing.node.EmbeddedNodes;
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ import io.althing.local.ClusterFiles;
 import io.althing.local.Ports;
 import io.althing.policy.PolicyDoubts;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

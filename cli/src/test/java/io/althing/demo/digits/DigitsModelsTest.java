@@ -6,7 +6,7 @@ import ai.onnxruntime.OnnxTensor;
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;
 import ai.onnxruntime.OrtSession;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
 import java.nio.FloatBuffer;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.althing.serving.evidence;
 
-import io.althing.registry.Boundary;
+import io.althing.registry.policy.Boundary;
 
 /**
  * A boundary as one linear contrast of the two arms' means: sign·(canary − ratio·stable) − shift. It is above zero exactly

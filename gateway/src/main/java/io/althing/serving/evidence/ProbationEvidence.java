@@ -1,8 +1,8 @@
 package io.althing.serving.evidence;
 
-import io.althing.registry.Boundary;
 import io.althing.registry.evidence.ComponentWealth;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.Boundary;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.althing.serving.gateway;
 
 import io.althing.files.DurableFiles;
 import io.althing.files.Trees;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.althing.serving.runtime.VersionFiles;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.althing.serving.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.oip.LabelMatch;
 import io.althing.serving.oip.OipReader;
 import io.althing.serving.oip.OipWriter;

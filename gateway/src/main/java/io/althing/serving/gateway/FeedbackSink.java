@@ -1,6 +1,6 @@
 package io.althing.serving.gateway;
 
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.althing.serving.gateway;
 
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.hosting.HostedVersion;
 import io.althing.serving.oip.BodyRoom;
 import io.althing.serving.oip.OipPath;

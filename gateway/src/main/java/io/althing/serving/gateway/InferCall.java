@@ -1,7 +1,7 @@
 package io.althing.serving.gateway;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.hosting.HostedVersion;
 import io.althing.serving.hosting.Outcome;

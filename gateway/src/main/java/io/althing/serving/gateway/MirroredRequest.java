@@ -1,9 +1,9 @@
 package io.althing.serving.gateway;
 
-import io.althing.registry.Agreement;
-import io.althing.registry.MetricNames;
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.policy.Agreement;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.hosting.HostedVersion;
 import io.althing.serving.hosting.Outcome;

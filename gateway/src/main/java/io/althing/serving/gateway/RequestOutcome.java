@@ -1,7 +1,7 @@
 package io.althing.serving.gateway;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.RequestMetrics;
 import io.althing.serving.route.TrafficSplit;
 import java.util.Optional;

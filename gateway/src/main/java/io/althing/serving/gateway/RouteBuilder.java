@@ -1,8 +1,8 @@
 package io.althing.serving.gateway;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.hosting.HostedVersion;
 import io.althing.serving.route.ActualWeights;

@@ -1,9 +1,9 @@
 package io.althing.serving.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.oip.OipReader;
 import io.althing.serving.oip.OipWriter;

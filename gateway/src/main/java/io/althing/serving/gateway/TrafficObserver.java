@@ -1,9 +1,9 @@
 package io.althing.serving.gateway;
 
-import io.althing.registry.Agreement;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.policy.Agreement;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.althing.serving.gateway;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.hosting.Admission;
 import io.althing.serving.hosting.Caller;
 import io.althing.serving.hosting.HostedVersion;

@@ -1,6 +1,6 @@
 package io.althing.serving.grpc;
 
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import io.althing.serving.protocol.Failure;
 import io.althing.serving.protocol.Inbound;
 import io.vertx.grpc.common.GrpcHeaderNames;

@@ -1,6 +1,6 @@
 package io.althing.serving.hosting;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.BodyRoom;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.OutputCheck;

@@ -1,7 +1,7 @@
 package io.althing.serving.hosting;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.AnswerRoom;
 import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;

@@ -1,6 +1,6 @@
 package io.althing.serving.oip;
 
-import io.althing.registry.Agreement;
+import io.althing.registry.policy.Agreement;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Optional;

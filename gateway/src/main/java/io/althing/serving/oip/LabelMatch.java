@@ -1,6 +1,6 @@
 package io.althing.serving.oip;
 
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,7 +1,7 @@
 package io.althing.serving.oip;
 
-import io.althing.registry.InterfaceChange;
-import io.althing.registry.IoSchema;
+import io.althing.registry.artifact.InterfaceChange;
+import io.althing.registry.artifact.IoSchema;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

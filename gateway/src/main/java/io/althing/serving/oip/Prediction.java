@@ -1,6 +1,6 @@
 package io.althing.serving.oip;
 
-import io.althing.registry.IoSchema;
+import io.althing.registry.artifact.IoSchema;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

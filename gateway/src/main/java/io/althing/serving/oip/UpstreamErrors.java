@@ -2,7 +2,7 @@ package io.althing.serving.oip;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;

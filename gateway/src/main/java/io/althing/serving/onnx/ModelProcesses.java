@@ -1,8 +1,8 @@
 package io.althing.serving.onnx;
 
 import io.althing.files.Trees;
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.Loading;

@@ -1,7 +1,7 @@
 package io.althing.serving.onnx;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.InferenceException.Fault;
 import io.althing.serving.oip.ModelSchema;

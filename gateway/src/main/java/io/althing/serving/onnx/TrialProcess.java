@@ -2,8 +2,8 @@ package io.althing.serving.onnx;
 
 import ai.onnxruntime.OrtException;
 import io.althing.files.JvmFlags;
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.TensorSpec;

@@ -1,6 +1,6 @@
 package io.althing.serving.openai;
 
-import io.althing.registry.MetricNames;
+import io.althing.registry.policy.MetricNames;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

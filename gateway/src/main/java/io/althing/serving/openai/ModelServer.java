@@ -3,7 +3,7 @@ package io.althing.serving.openai;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import io.althing.serving.oip.UpstreamErrors;
 import io.althing.serving.protocol.Inbound;
 import io.althing.serving.protocol.Outbound;

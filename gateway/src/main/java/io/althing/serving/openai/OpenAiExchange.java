@@ -1,6 +1,6 @@
 package io.althing.serving.openai;
 
-import io.althing.registry.MetricNames;
+import io.althing.registry.policy.MetricNames;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.InferenceException.Fault;
 import io.althing.serving.oip.RequestMetrics;

@@ -1,6 +1,6 @@
 package io.althing.serving.openai;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.ModelSchema;

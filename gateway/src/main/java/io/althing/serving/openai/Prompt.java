@@ -1,7 +1,7 @@
 package io.althing.serving.openai;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.registry.PromptTags;
+import io.althing.registry.catalog.PromptTags;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.althing.serving.openai;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;

@@ -1,7 +1,7 @@
 package io.althing.serving.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.registry.Texts;
+import io.althing.registry.values.Texts;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

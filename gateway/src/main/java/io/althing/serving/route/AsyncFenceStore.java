@@ -1,6 +1,6 @@
 package io.althing.serving.route;
 
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.althing.serving.route;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

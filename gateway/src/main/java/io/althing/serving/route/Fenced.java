@@ -1,8 +1,8 @@
 package io.althing.serving.route;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;

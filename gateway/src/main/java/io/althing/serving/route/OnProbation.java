@@ -1,6 +1,6 @@
 package io.althing.serving.route;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.LongSet;
 import io.althing.serving.evidence.ProbationEvidence;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package io.althing.serving.route;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import java.util.Optional;
 
 /** Which part of a target may become active, from what is served and the highest index seen. Pure. */

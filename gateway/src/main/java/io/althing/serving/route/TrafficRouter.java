@@ -1,8 +1,8 @@
 package io.althing.serving.route;
 
-import io.althing.registry.IoSchema;
-import io.althing.registry.ModelName;
 import io.althing.registry.Segment;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

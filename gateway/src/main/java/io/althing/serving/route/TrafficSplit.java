@@ -1,7 +1,7 @@
 package io.althing.serving.route;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import java.util.Optional;
 

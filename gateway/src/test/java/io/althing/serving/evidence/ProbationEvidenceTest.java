@@ -2,8 +2,8 @@ package io.althing.serving.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Boundary;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.Boundary;
 import io.althing.serving.evidence.ProbationEvidence.Result;
 import java.math.BigDecimal;
 import java.util.SplittableRandom;

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.raft.RaftTestCluster;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.RouteTarget;

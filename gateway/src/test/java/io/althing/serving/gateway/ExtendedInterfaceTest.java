@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.IoSchema;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.TrafficObserver.ArmObserver;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.onnx.OnnxRuntimeModels;

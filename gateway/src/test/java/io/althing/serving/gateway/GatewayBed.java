@@ -1,6 +1,6 @@
 package io.althing.serving.gateway;
 
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.MemoryFences;

@@ -7,7 +7,7 @@ import static io.althing.serving.route.TrafficRouterContract.V2;
 import static io.althing.serving.route.TrafficRouterContract.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Boundary;
+import io.althing.registry.policy.Boundary;
 import io.althing.serving.evidence.ProbationEvidence;
 import io.althing.serving.route.OnProbation;
 import io.althing.serving.runtime.FakeModels;

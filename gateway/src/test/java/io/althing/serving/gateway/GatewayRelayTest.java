@@ -13,7 +13,7 @@ import static io.althing.serving.route.TrafficRouterContract.V2;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Boundary;
+import io.althing.registry.policy.Boundary;
 import io.althing.serving.evidence.ProbationEvidence;
 import io.althing.serving.gateway.RelayBed.Got;
 import io.althing.serving.route.OnProbation;

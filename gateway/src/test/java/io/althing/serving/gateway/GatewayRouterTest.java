@@ -3,7 +3,7 @@ package io.althing.serving.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.TensorSpec;
 import io.althing.serving.route.ActualWeights;

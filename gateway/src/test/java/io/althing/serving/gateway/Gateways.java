@@ -1,6 +1,6 @@
 package io.althing.serving.gateway;
 
-import io.althing.registry.Region;
+import io.althing.registry.values.Region;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.runtime.ModelRuntime;
 import io.althing.web.SharedSecret;

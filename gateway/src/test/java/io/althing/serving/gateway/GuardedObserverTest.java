@@ -2,8 +2,8 @@ package io.althing.serving.gateway;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit;

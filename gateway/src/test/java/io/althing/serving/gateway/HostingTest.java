@@ -3,8 +3,8 @@ package io.althing.serving.gateway;
 import static io.althing.serving.route.TrafficRouterContract.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.runtime.FakeModels;
 import io.althing.serving.runtime.LoadedModel;

@@ -4,7 +4,7 @@ import static io.althing.serving.route.TrafficRouterContract.DIGITS;
 import static io.althing.serving.route.TrafficRouterContract.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.MemoryFences;
 import io.althing.serving.route.RouteTarget;

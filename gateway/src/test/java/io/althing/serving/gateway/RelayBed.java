@@ -4,7 +4,7 @@ import static io.althing.serving.route.TrafficRouterContract.DIGITS;
 import static io.althing.serving.route.TrafficRouterContract.V1;
 import static io.althing.serving.route.TrafficRouterContract.V2;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.RequestMetrics;
 import io.althing.serving.protocol.Answer;

@@ -7,7 +7,7 @@ import static io.althing.serving.route.TrafficRouterContract.V2;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;

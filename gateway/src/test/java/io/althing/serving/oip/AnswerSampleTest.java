@@ -2,7 +2,7 @@ package io.althing.serving.oip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.Agreement;
+import io.althing.registry.policy.Agreement;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

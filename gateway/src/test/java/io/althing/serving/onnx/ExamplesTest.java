@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.AnswerRoom;
 import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;

@@ -2,9 +2,9 @@ package io.althing.serving.openai;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;

@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.registry.PromptTags;
-import io.althing.registry.VersionId;
+import io.althing.registry.catalog.PromptTags;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.gateway.TrafficObserver;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.registry.PromptTags;
+import io.althing.registry.catalog.PromptTags;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

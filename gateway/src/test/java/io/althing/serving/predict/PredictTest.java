@@ -3,7 +3,7 @@ package io.althing.serving.predict;
 import static io.althing.serving.route.TrafficRouterContract.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.gateway.RequestOutcome;
 import io.althing.serving.grpc.ProtocolBed;
 import io.althing.serving.oip.ModelSchema;

@@ -3,8 +3,8 @@ package io.althing.serving.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.InferRequest;
 import io.althing.serving.oip.InferenceException;
 import io.althing.serving.oip.InferenceException.Fault;

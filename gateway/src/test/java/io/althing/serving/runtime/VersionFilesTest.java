@@ -3,10 +3,10 @@ package io.althing.serving.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.registry.Blob;
-import io.althing.registry.ModelName;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.backend.Runner;
 import io.althing.serving.backend.Runners;
 import io.althing.serving.backend.ServerRunnerTest;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.runtime.Endpoint;
 import io.althing.serving.runtime.Examples;

@@ -5,7 +5,7 @@ import static io.althing.serving.route.TrafficRouterContract.V1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.registry.VersionId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.gateway.UpstreamSetUp;
 import io.althing.serving.runtime.ModelLoadException;
 import java.net.URI;

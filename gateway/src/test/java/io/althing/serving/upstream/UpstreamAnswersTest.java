@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.registry.IoSchema;
+import io.althing.registry.artifact.IoSchema;
 import io.althing.serving.gateway.UpstreamSetUp;
 import io.althing.serving.oip.AnswerRoom;
 import io.althing.serving.oip.BodyRoom;

@@ -1,7 +1,7 @@
 package io.althing.serving.upstream;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.Addresses;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.runtime.Credentials;

@@ -1,10 +1,10 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.PolicyState;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
 import java.util.List;
 
 /**

@@ -1,13 +1,13 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Event;
-import io.althing.registry.InterfaceChange;
-import io.althing.registry.IoSchema;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.artifact.InterfaceChange;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.command.Event;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,18 +1,18 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.AgentReport;
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
-import io.althing.registry.Region;
-import io.althing.registry.RegionAgents;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.AgentReport;
+import io.althing.registry.region.RegionAgents;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

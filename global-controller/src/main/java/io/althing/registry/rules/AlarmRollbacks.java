@@ -2,16 +2,16 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Alarm;
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Outcome;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,16 +1,16 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.AcceptAlarms;
 import io.althing.registry.Alarm;
-import io.althing.registry.Applied;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Outcome;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
-import io.althing.registry.ReportAlarm;
 import io.althing.registry.Table;
+import io.althing.registry.command.AcceptAlarms;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.ReportAlarm;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

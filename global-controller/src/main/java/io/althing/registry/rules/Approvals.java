@@ -1,18 +1,18 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Actor;
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
 import io.althing.registry.Urgency;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.RolloutId;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Event;
 import io.althing.registry.Index;
-import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.ModelName;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,18 +1,18 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Event;
-import io.althing.registry.GlobalPolicy;
 import io.althing.registry.LeftOut;
-import io.althing.registry.PolicyRanges;
-import io.althing.registry.PolicySet;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sha256;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

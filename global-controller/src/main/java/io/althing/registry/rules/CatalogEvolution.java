@@ -1,18 +1,18 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.Dependents;
-import io.althing.registry.Event;
-import io.althing.registry.Model;
 import io.althing.registry.ModelDetails;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Origin;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
-import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
+import io.althing.registry.artifact.Origin;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.command.Event;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.Genesis;
-import io.althing.registry.Outcome;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Genesis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

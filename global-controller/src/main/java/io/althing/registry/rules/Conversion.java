@@ -1,14 +1,14 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
 import io.althing.registry.FeatureLevel;
-import io.althing.registry.Model;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import io.althing.registry.catalog.Model;
+import io.althing.registry.region.Applied;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;

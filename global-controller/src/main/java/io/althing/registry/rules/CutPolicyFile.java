@@ -1,7 +1,7 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Blob;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Blob;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Deadline;
-import io.althing.registry.Event;
 import io.althing.registry.RegistryState;
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,22 +1,22 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Applied;
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.Genesis;
-import io.althing.registry.Outcome;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Proposal;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
-import io.althing.registry.SignatureCheck;
-import io.althing.registry.SignedStatement;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.command.SignedStatement;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.region.Applied;
+import io.althing.registry.region.Genesis;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.SignatureCheck;
 import java.util.List;
 import java.util.Optional;
 

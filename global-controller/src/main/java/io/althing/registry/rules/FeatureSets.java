@@ -1,17 +1,17 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.CommandScope;
 import io.althing.registry.Dependency;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServedFeatures;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.CommandScope;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,14 +1,14 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Applied;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
-import io.althing.registry.StoredFile;
 import io.althing.registry.Table;
+import io.althing.registry.catalog.StoredFile;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.Actor;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 

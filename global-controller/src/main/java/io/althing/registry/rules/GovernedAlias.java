@@ -1,15 +1,15 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Actor;
-import io.althing.registry.AliasName;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
-import io.althing.registry.Tag;
-import io.althing.registry.VersionId;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.AliasName;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

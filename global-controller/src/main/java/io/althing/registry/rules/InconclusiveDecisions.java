@@ -1,16 +1,16 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
-import io.althing.registry.Event;
-import io.althing.registry.Finding;
 import io.althing.registry.Question;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Outcome;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 

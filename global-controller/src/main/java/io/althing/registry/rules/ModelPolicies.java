@@ -1,16 +1,16 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Actor;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Segment;
 import io.althing.registry.Table;
-import io.althing.registry.Tag;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

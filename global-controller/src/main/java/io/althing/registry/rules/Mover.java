@@ -1,8 +1,6 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
 import io.althing.registry.Dependents;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelRows;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Moves;
@@ -11,7 +9,9 @@ import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.VersionRef;
-import io.althing.registry.Weight;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Weight;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

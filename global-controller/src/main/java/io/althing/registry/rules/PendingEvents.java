@@ -1,9 +1,9 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Applied;
 import java.util.ArrayList;
 import java.util.List;
 

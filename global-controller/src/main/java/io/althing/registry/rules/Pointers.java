@@ -1,16 +1,16 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Alias;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.DeclaredStage;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
-import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
-import io.althing.registry.VersionId;
+import io.althing.registry.catalog.Alias;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.BasisPoints;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
 import io.althing.registry.Deadline;
-import io.althing.registry.Event;
 import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.LeftOut;
-import io.althing.registry.PolicySet;
-import io.althing.registry.PolicyState;
 import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.region.Applied;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.BasisPoints;
-import io.althing.registry.FieldFault;
-import io.althing.registry.Finding;
-import io.althing.registry.MetricRule;
-import io.althing.registry.PolicyRanges;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.RegionPolicy.Step;
-import io.althing.registry.Schedule;
-import io.althing.registry.Window;
+import io.althing.registry.policy.FieldFault;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.policy.Schedule;
+import io.althing.registry.policy.Window;
+import io.althing.registry.values.BasisPoints;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -2,9 +2,9 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
 import io.althing.registry.Cause.PolicyFault;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Region;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,14 +1,14 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.BasisPoints;
-import io.althing.registry.FieldFault;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.MetricFaults;
-import io.althing.registry.PolicyRanges;
-import io.althing.registry.PolicySet;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.Sentences;
+import io.althing.registry.policy.FieldFault;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.MetricFaults;
+import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.Probation;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.region.Applied;
 import java.util.Optional;
 
 /** When a version's {@link Probation} begins, and what becomes of a rollout that has ended if the version fails it. */

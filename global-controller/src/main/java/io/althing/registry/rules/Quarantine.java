@@ -1,8 +1,8 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
+import io.althing.registry.command.Outcome;
 import java.util.Optional;
 
 /** A quarantined version gets users only from somebody who says so: a pipeline gives every rollout a reason. */

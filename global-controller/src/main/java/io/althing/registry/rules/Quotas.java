@@ -1,15 +1,15 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.ModelName;
 import io.althing.registry.Moves;
-import io.althing.registry.Outcome;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.TagText;
-import io.althing.registry.Weight;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Weight;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,12 +1,5 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Command;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.ModelName;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -14,7 +7,14 @@ import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TagText;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
-import io.althing.registry.Event;
-import io.althing.registry.Heartbeat;
 import io.althing.registry.Index;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
-import io.althing.registry.Weight;
+import io.althing.registry.command.Event;
+import io.althing.registry.region.Applied;
+import io.althing.registry.region.Heartbeat;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Weight;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

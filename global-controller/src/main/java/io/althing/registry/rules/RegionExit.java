@@ -1,20 +1,20 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.BasisPoints;
 import io.althing.registry.Cause;
-import io.althing.registry.Event;
 import io.althing.registry.Index;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Clock;
 import io.althing.registry.Freeze;
-import io.althing.registry.ModelName;
-import io.althing.registry.Outcome;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.RolloutOutcome;
 import io.althing.registry.RolloutOutcome.Kind;
 import io.althing.registry.RolloutOutcome.Result;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,25 +1,25 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.ActiveRollout;
-import io.althing.registry.Artifact;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.InterfaceChange;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Outcome;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.ShortCauses;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.artifact.Artifact;
+import io.althing.registry.artifact.InterfaceChange;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 

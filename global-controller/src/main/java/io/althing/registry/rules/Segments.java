@@ -1,23 +1,23 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Applied;
-import io.althing.registry.CatalogCommand;
 import io.althing.registry.Cause;
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.Index;
-import io.althing.registry.InterfaceChange;
-import io.althing.registry.IoSchema;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Outcome;
-import io.althing.registry.Region;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Segment;
 import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.artifact.InterfaceChange;
+import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,7 +30,8 @@ public final class Segments {
     private Segments() {}
 
     static Outcome create(DecisionContext context, CatalogCommand.CreateSegment command) {
-        return Segment.fault(command).map(DecisionContext::refuse).or(() -> refusal(context.state(), command))
+        return Segment.fault(command.model(), command.name(), command.attribute(), command.values())
+                .map(DecisionContext::refuse).or(() -> refusal(context.state(), command))
                 .orElseGet(() -> DecisionContext.accept(new Event.SegmentCreated(command.model(), command.name(),
                         command.attribute(), command.values())));
     }

@@ -1,7 +1,7 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Event;
 import io.althing.registry.ShortCauses;
+import io.althing.registry.command.Event;
 import java.util.List;
 import java.util.stream.Stream;
 

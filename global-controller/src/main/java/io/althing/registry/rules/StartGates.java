@@ -1,19 +1,19 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.BasisPoints;
 import io.althing.registry.Cause;
-import io.althing.registry.GlobalPolicy;
 import io.althing.registry.Index;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Sentences;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.StepGates.Wait;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,20 +1,20 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.BasisPoints;
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.PolicyRanges;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

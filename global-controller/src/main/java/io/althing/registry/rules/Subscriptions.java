@@ -1,13 +1,13 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Actor;
-import io.althing.registry.Applied;
-import io.althing.registry.CatalogCommand;
-import io.althing.registry.Delivery;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
-import io.althing.registry.Subscription;
 import io.althing.registry.Table;
+import io.althing.registry.access.Delivery;
+import io.althing.registry.access.Subscription;
+import io.althing.registry.command.CatalogCommand;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.region.Applied;
+import io.althing.registry.values.Actor;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

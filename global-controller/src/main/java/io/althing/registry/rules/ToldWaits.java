@@ -2,15 +2,15 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
-import io.althing.registry.MetricRule;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Sentences;
 import io.althing.registry.Table;
+import io.althing.registry.policy.MetricRule;
 import io.althing.registry.rules.StepGates.Wait;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

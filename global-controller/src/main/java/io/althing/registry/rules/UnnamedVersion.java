@@ -1,13 +1,9 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Command;
 import io.althing.registry.Index;
 import io.althing.registry.LastRollback;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Outcome;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
@@ -16,7 +12,11 @@ import io.althing.registry.Sentences;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.DeclaredStage;
 import io.althing.registry.ModelDetails;
-import io.althing.registry.ModelName;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
-import io.althing.registry.VersionId;
+import io.althing.registry.catalog.DeclaredStage;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.Arrays;
 import java.util.Optional;
 

@@ -1,17 +1,17 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.MetricRule;
-import io.althing.registry.Region;
 import io.althing.registry.RegionEvidence;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Vote;
 import io.althing.registry.evidence.ComponentWealth;
 import io.althing.registry.evidence.Dependence;
 import io.althing.registry.evidence.EvidenceCombination;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;

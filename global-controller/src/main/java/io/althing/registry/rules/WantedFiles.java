@@ -1,12 +1,12 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
 import io.althing.registry.RegisteredFiles;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

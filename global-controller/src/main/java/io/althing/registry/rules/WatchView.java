@@ -1,15 +1,15 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Alarm;
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
-import io.althing.registry.ModelName;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;

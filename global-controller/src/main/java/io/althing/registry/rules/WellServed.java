@@ -1,9 +1,5 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -11,9 +7,13 @@ import io.althing.registry.Segment;
 import io.althing.registry.Sentences;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
 import io.althing.registry.Vote;
 import io.althing.registry.evidence.ComponentWealth;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.stream.Stream;
 

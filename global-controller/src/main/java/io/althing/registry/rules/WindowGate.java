@@ -1,8 +1,8 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.RegionRollout;
-import io.althing.registry.Window;
-import io.althing.registry.Windows;
+import io.althing.registry.policy.Window;
+import io.althing.registry.policy.Windows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,8 @@
 package io.althing.raft.formation;
 
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Optional;
 import java.util.Set;
 

@@ -2,10 +2,10 @@ package io.althing.raft.formation;
 
 import io.althing.raft.proto.IdentityRequest;
 import io.althing.raft.proto.IdentityResponse;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import io.althing.rocks.ClosedFiles;
 import io.althing.rocks.PowerLoss;
-import io.althing.store.KeyValueFault;
+import io.althing.store.kv.KeyValueFault;
 import io.althing.web.Rarely;
 import java.io.IOException;
 import java.nio.file.Files;

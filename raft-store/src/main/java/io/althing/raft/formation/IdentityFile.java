@@ -1,7 +1,7 @@
 package io.althing.raft.formation;
 
 import io.althing.files.DurableFiles;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.althing.raft.formation;
 import com.google.protobuf.ByteString;
 import io.althing.raft.proto.IdentityRequest;
 import io.althing.raft.proto.IdentityResponse;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;

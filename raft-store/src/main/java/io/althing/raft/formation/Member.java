@@ -1,7 +1,7 @@
 package io.althing.raft.formation;
 
-import io.althing.registry.NodeId;
-import io.althing.registry.Region;
+import io.althing.registry.values.NodeId;
+import io.althing.registry.values.Region;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

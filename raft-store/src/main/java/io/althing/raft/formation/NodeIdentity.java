@@ -1,6 +1,6 @@
 package io.althing.raft.formation;
 
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.althing.raft.formation;
 
 import io.althing.raft.transport.TlsFiles;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import io.althing.raft.formation.Member;
 import io.althing.raft.proto.IdentityResponse;
 import io.althing.raft.proto.Standing;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.althing.raft.handover;
 
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import java.io.IOException;
 import java.util.Set;
 

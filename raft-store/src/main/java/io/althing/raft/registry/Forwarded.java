@@ -2,13 +2,13 @@ package io.althing.raft.registry;
 
 import io.althing.codec.ProposalCodec;
 import io.althing.raft.formation.Member;
-import io.althing.registry.Actor;
-import io.althing.registry.Actor.Role;
-import io.althing.registry.Bounds;
-import io.althing.registry.Command;
-import io.althing.registry.Proposal;
 import io.althing.registry.Rejection;
-import io.althing.registry.SignedStatement;
+import io.althing.registry.command.Bounds;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.command.SignedStatement;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.Actor.Role;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.althing.raft.registry;
 
 import io.althing.codec.RecordJson;
-import io.althing.raft.ResultCodec;
+import io.althing.raft.request.ResultCodec;
 import io.althing.store.Receipt;
 
 /** Receipts as bytes, for the way from the leader to the node that forwarded a proposal. */

@@ -1,19 +1,19 @@
 package io.althing.raft.registry;
 
 import io.althing.codec.Codecs;
-import io.althing.raft.ReplicatedStateMachine;
 import io.althing.raft.formation.Member;
 import io.althing.raft.handover.ConvertibleState;
+import io.althing.raft.machine.ReplicatedStateMachine;
 import io.althing.registry.Table;
 import io.althing.registry.rules.Registry;
 import io.althing.rocks.RocksKeyValue;
 import io.althing.store.Applier;
-import io.althing.store.KeyValue;
-import io.althing.store.KeyValueFault;
 import io.althing.store.LogRecord;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;
 import io.althing.store.StateMigration;
+import io.althing.store.kv.KeyValue;
+import io.althing.store.kv.KeyValueFault;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.althing.raft.registry;
 
 import io.althing.files.DurableFiles;
 import io.althing.files.Trees;
-import io.althing.store.KeyValueFault;
+import io.althing.store.kv.KeyValueFault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.althing.raft.registry;
 
-import io.althing.raft.ProposeFailure;
+import io.althing.raft.request.ProposeFailure;
 import io.althing.store.StoreFailure;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

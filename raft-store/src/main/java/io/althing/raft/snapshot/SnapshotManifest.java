@@ -1,6 +1,6 @@
 package io.althing.raft.snapshot;
 
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;

@@ -9,7 +9,7 @@ import io.althing.raft.HeapMachine;
 import io.althing.raft.LeadershipListener;
 import io.althing.raft.RaftNode;
 import io.althing.raft.RaftTestCluster;
-import io.althing.registry.NodeId;
+import io.althing.registry.values.NodeId;
 import io.althing.web.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,9 +12,9 @@ import static io.althing.raft.handover.ReleasedCluster.VOTERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.files.Trees;
-import io.althing.raft.AdminFailure;
 import io.althing.raft.formation.Member;
 import io.althing.raft.formation.StartRefused;
+import io.althing.raft.member.AdminFailure;
 import io.althing.raft.registry.JraftStore;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.rules.Registry;

@@ -3,7 +3,7 @@ package io.althing.raft.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.store.KeyValueFault;
+import io.althing.store.kv.KeyValueFault;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

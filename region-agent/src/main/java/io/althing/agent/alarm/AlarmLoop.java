@@ -1,10 +1,10 @@
 package io.althing.agent.alarm;
 
-import io.althing.agent.Signer;
-import io.althing.agent.link.RegistryLink;
 import io.althing.agent.link.RegistryAnswer;
+import io.althing.agent.link.RegistryLink;
 import io.althing.agent.plan.Team;
-import io.althing.registry.ReportAlarm;
+import io.althing.agent.port.Signer;
+import io.althing.registry.command.ReportAlarm;
 import io.althing.registry.rules.RegionView;
 import java.time.Duration;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.althing.agent.alarm;
 
 import io.althing.registry.Alarm;
-import io.althing.registry.ModelName;
-import io.althing.registry.ReportAlarm;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.command.ReportAlarm;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.WatchView;
+import io.althing.registry.values.ModelName;
 import io.althing.telemetry.Watches;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.althing.agent.alarm;
 
-import io.althing.registry.ModelName;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
-import io.althing.telemetry.PrometheusSource;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.telemetry.WatchedVersion;
 import io.althing.telemetry.Watches;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashSet;

@@ -1,9 +1,9 @@
 package io.althing.agent.backend;
 
-import io.althing.registry.ModelName;
 import io.althing.registry.Segment;
-import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

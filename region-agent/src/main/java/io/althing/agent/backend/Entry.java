@@ -1,7 +1,7 @@
 package io.althing.agent.backend;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.backend.Runner;
 import java.time.Duration;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.althing.agent.backend;
 
 import io.althing.agent.GatewayHost;
-import io.althing.agent.VersionHost;
 import io.althing.agent.link.RegistryLink;
-import io.althing.canary.ReferenceProfile;
-import io.althing.registry.ModelName;
+import io.althing.agent.port.VersionHost;
+import io.althing.canary.drift.ReferenceProfile;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegisteredFiles;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
 import io.althing.registry.VersionRef;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.backend.Runner;
 import io.althing.serving.gateway.Rehearsal;
 import io.althing.serving.runtime.ModelLoadException;

@@ -1,8 +1,8 @@
 package io.althing.agent.backend;
 
-import io.althing.agent.Observations;
+import io.althing.agent.port.Observations;
 import io.althing.serving.route.TrafficRouter;
-import io.althing.telemetry.PrometheusSource;
+import io.althing.telemetry.prometheus.PrometheusSource;
 import java.util.Optional;
 
 /**

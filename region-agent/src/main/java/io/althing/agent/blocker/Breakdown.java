@@ -5,7 +5,7 @@ import static io.althing.agent.blocker.Excess.taken;
 
 import io.althing.agent.plan.AnalysisState.Health;
 import io.althing.serving.evidence.Margin;
-import io.althing.telemetry.Visits;
+import io.althing.telemetry.count.Visits;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.althing.agent.blocker;
 
 import io.althing.canary.MetricCounts;
-import io.althing.telemetry.Visits;
+import io.althing.telemetry.count.Visits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

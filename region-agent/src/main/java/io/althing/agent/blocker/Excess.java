@@ -1,9 +1,9 @@
 package io.althing.agent.blocker;
 
 import io.althing.agent.plan.ToleratedRate;
-import io.althing.canary.ArmCounts;
+import io.althing.canary.metric.ArmCounts;
 import io.althing.serving.evidence.Margin;
-import io.althing.telemetry.Visits;
+import io.althing.telemetry.count.Visits;
 import java.util.List;
 
 /**

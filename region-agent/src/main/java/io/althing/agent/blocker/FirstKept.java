@@ -1,6 +1,6 @@
 package io.althing.agent.blocker;
 
-import io.althing.canary.ArmCounts;
+import io.althing.canary.metric.ArmCounts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;

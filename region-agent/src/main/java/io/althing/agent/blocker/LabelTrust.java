@@ -1,9 +1,9 @@
 package io.althing.agent.blocker;
 
-import io.althing.registry.ModelName;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.oip.LabelMatch;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.LabelCounts;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.LabelCounts;
 import java.util.Optional;
 import java.util.stream.Stream;
 

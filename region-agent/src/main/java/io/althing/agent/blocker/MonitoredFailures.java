@@ -1,11 +1,11 @@
 package io.althing.agent.blocker;
 
 import io.althing.agent.plan.Gating;
-import io.althing.canary.ArmCounts;
 import io.althing.canary.MetricCounts;
-import io.althing.registry.MetricNames;
-import io.althing.registry.RegionPolicy;
-import io.althing.telemetry.ArmWindow;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.telemetry.count.ArmWindow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

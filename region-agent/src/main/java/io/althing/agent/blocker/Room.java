@@ -1,6 +1,6 @@
 package io.althing.agent.blocker;
 
-import io.althing.telemetry.Visits;
+import io.althing.telemetry.count.Visits;
 import java.util.Optional;
 
 /**

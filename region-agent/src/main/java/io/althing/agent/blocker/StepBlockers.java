@@ -1,13 +1,13 @@
 package io.althing.agent.blocker;
 
 import io.althing.agent.plan.AnalysisState.Health;
-import io.althing.canary.ArmCounts;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.MetricCounts;
-import io.althing.registry.ModelName;
-import io.althing.registry.RegionPolicy;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.Visits;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.ModelName;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.Visits;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

@@ -2,10 +2,10 @@ package io.althing.agent.blocker;
 
 import io.althing.agent.plan.Gating;
 import io.althing.canary.MetricCounts;
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
-import io.althing.registry.RegionPolicy;
-import io.althing.telemetry.Visits;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.telemetry.count.Visits;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

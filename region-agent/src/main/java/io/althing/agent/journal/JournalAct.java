@@ -1,9 +1,9 @@
 package io.althing.agent.journal;
 
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.Optional;
 
 /** What a region did by itself, and what became of telling the registry. */

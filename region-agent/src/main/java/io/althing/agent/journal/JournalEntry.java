@@ -1,7 +1,7 @@
 package io.althing.agent.journal;
 
-import io.althing.registry.Region;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.time.Instant;
 
 /**

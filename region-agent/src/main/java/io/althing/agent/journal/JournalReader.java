@@ -1,9 +1,9 @@
 package io.althing.agent.journal;
 
 import io.althing.codec.RecordJson;
-import io.althing.registry.Blob;
-import io.althing.registry.Region;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.althing.agent.journal;
 
-import io.althing.registry.JournalMark;
+import io.althing.registry.region.JournalMark;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.althing.agent.link;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.codec.RecordJson;
-import io.althing.registry.Blob;
-import io.althing.registry.Command;
-import io.althing.registry.Region;
-import io.althing.registry.ReportAlarm;
-import io.althing.registry.RolloutId;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.ReportAlarm;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
 import java.util.Set;
 import java.util.TreeMap;
 

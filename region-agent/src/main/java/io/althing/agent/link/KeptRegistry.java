@@ -1,11 +1,11 @@
 package io.althing.agent.link;
 
 import io.althing.codec.RecordJson;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegisteredFiles;
-import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.runtime.Registration;
 import java.nio.file.Path;
 import java.util.Collections;

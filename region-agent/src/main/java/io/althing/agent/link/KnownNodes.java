@@ -1,9 +1,9 @@
 package io.althing.agent.link;
 
 import io.althing.codec.RecordJson;
-import io.althing.registry.AgentPass;
-import io.althing.registry.Region;
-import io.althing.registry.Signature;
+import io.althing.registry.access.AgentPass;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Signature;
 import io.althing.web.Peers;
 import io.althing.web.SharedSecret;
 import java.net.URI;

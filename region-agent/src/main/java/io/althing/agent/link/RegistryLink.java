@@ -1,12 +1,12 @@
 package io.althing.agent.link;
 
-import io.althing.registry.Blob;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.runtime.Registration;
 import java.util.Map;
 import java.util.Optional;

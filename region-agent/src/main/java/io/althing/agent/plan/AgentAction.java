@@ -1,12 +1,12 @@
 package io.althing.agent.plan;
 
 import io.althing.agent.journal.JournalAct;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Sha256;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.RouteTarget;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package io.althing.agent.plan;
 
 import io.althing.canary.StepStart;
-import io.althing.registry.Command;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Sha256;
-import io.althing.registry.Windows;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.Windows;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

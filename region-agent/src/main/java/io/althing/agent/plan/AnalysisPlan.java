@@ -1,15 +1,15 @@
 package io.althing.agent.plan;
 
 import io.althing.policy.AnalysisSettings;
-import io.althing.registry.Command;
-import io.althing.registry.Finding;
 import io.althing.registry.RegionEvidence;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
-import io.althing.registry.Signature;
+import io.althing.registry.command.Command;
 import io.althing.registry.evidence.LogWealth;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.Signature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.ModelName;
 import io.althing.registry.RegionEvidence;
-import io.althing.registry.RolloutId;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import java.time.Duration;
 import java.util.Map;
 
@@ -32,7 +32,8 @@ import java.util.Map;
  */
 public record AnalysisState(ModelName model, RolloutId rollout, int step, int weightBasisPoints, long since,
         RegionEvidence evidence, AnalysisResult result, String words, long stepCanary, long stepStable,
-        boolean minor, String figures, int chosen, Map<io.althing.registry.Finding, String> signals, boolean signalsDue,
+        boolean minor, String figures, int chosen, Map<io.althing.registry.policy.Finding, String> signals,
+        boolean signalsDue,
         AnalysisResult early, String earlyWords, Duration lasted, Duration stepLasted, Duration watchedEarlier,
         Duration unseen,
         Visitors visitors, boolean bypassed, Health health, Waiting waiting) {

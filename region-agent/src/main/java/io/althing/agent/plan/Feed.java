@@ -1,13 +1,13 @@
 package io.althing.agent.plan;
 
 import io.althing.canary.CanaryAnalysis;
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.serving.evidence.Arm;
-import io.althing.telemetry.ArmWindow;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.Measured;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.Measured;
 import java.util.Optional;
 
 /**

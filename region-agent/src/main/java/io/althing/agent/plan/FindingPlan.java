@@ -1,13 +1,13 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.Command;
-import io.althing.registry.Finding;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.Signature;
-import io.althing.registry.Texts;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.althing.agent.plan;
 
-import java.util.List;
 import io.althing.canary.StepStart;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
-import io.althing.registry.RegionPolicy;
-import io.althing.registry.MetricRule;
-import io.althing.registry.MetricNames;
+import java.util.List;
 
 /** The metrics that decide anything: all but those with {@code dryRun}. */
 public final class Gating {

@@ -1,12 +1,12 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.BasisPoints;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.ModelName;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.BasisPoints;
+import io.althing.registry.values.ModelName;
 import io.althing.serving.route.ActualWeights;
 import java.util.List;
 import java.util.Optional;

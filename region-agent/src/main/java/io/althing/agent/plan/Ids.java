@@ -1,9 +1,9 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.RollbackVoteId;
-import io.althing.registry.Blob;
-import io.althing.registry.Region;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 

@@ -2,13 +2,13 @@ package io.althing.agent.plan;
 
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
-import io.althing.registry.RollbackVote;
-import io.althing.registry.Command;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Signature;
+import io.althing.registry.command.Command;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.Signature;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

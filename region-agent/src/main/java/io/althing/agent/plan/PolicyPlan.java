@@ -1,15 +1,15 @@
 package io.althing.agent.plan;
 
 import io.althing.policy.PolicyFile;
-import io.althing.registry.Command;
-import io.althing.registry.PolicySet;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionPolicyFile;
-import io.althing.registry.Sha256;
-import io.althing.registry.Signature;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.Signature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package io.althing.agent.plan;
 
-import io.althing.canary.ArmCounts;
 import io.althing.canary.CanaryAnalysis;
 import io.althing.canary.Level;
 import io.althing.canary.MetricCounts;
-import io.althing.canary.MetricKind;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.MetricKind;
 import io.althing.policy.AnalysisSettings;
-import io.althing.registry.Boundary;
-import io.althing.registry.MetricNames;
-import io.althing.registry.MetricRule;
-import io.althing.registry.RegionPolicy;
-import io.althing.telemetry.ArmWindow;
-import io.althing.telemetry.ArmWindows;
+import io.althing.registry.policy.Boundary;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.MetricRule;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.Command;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Signature;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 

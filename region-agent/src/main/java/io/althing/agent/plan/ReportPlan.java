@@ -1,14 +1,14 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.Rollout;
-import io.althing.registry.Signature;
-import java.time.Duration;
 import io.althing.agent.journal.JournalAct;
 import io.althing.agent.journal.Outbox;
-import io.althing.registry.Command;
-import io.althing.registry.JournalRef;
-import io.althing.registry.LocalRollback;
+import io.althing.registry.Rollout;
+import io.althing.registry.command.Command;
+import io.althing.registry.region.JournalRef;
+import io.althing.registry.region.LocalRollback;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.Signature;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

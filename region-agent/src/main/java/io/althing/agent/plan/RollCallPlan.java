@@ -1,14 +1,14 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.AgentReport;
-import io.althing.registry.Command;
-import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Signature;
+import io.althing.registry.command.Command;
+import io.althing.registry.region.AgentReport;
+import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Signature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,20 +1,20 @@
 package io.althing.agent.plan;
 
 import io.althing.agent.journal.Outbox;
-import io.althing.registry.Command;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.MetricNames;
-import io.althing.registry.PolicyRanges;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RollbackVote;
-import io.althing.registry.RollbackVoteId;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
-import io.althing.registry.Signature;
 import io.althing.registry.Vote;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.MetricNames;
+import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.rules.PolicyRules;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.VoteCounting;
+import io.althing.registry.values.RollbackVoteId;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Signature;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.althing.agent.plan;
 
 import io.althing.registry.CanaryShare;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.VersionId;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouteTarget;
 import java.util.Optional;

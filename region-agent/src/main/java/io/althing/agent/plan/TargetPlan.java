@@ -1,15 +1,15 @@
 package io.althing.agent.plan;
 
 import io.althing.registry.CanaryShare;
-import io.althing.registry.Command;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Signature;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Signature;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.RouteTarget;

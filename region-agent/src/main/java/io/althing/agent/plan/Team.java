@@ -1,12 +1,12 @@
 package io.althing.agent.plan;
 
-import io.althing.registry.AgentReport;
-import io.althing.registry.RegionAgents;
 import io.althing.registry.RegionEvidence;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Sha256;
+import io.althing.registry.region.AgentReport;
+import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.Sha256;
 import java.util.Optional;
 import java.util.stream.Stream;
 

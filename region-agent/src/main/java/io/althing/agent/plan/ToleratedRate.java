@@ -1,6 +1,6 @@
 package io.althing.agent.plan;
 
-import io.althing.canary.ArmCounts;
+import io.althing.canary.metric.ArmCounts;
 import java.util.function.DoubleUnaryOperator;
 import org.apache.commons.math3.distribution.BetaDistribution;
 

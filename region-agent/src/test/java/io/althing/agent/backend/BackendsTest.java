@@ -2,11 +2,11 @@ package io.althing.agent.backend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.agent.Observations;
-import io.althing.registry.ModelName;
-import io.althing.registry.RegionPolicy;
+import io.althing.agent.port.Observations;
 import io.althing.registry.Segment;
-import io.althing.registry.VersionId;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.TrafficRouter;

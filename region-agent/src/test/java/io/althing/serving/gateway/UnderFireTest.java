@@ -2,14 +2,14 @@ package io.althing.serving.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.ModelName;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.MemoryFences;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.runtime.FakeModels;
 import io.althing.serving.runtime.ModelRuntimeContract;
-import io.althing.telemetry.FeedbackJoin;
 import io.althing.telemetry.Telemetry;
+import io.althing.telemetry.feedback.FeedbackJoin;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;

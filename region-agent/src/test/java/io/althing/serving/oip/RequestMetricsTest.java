@@ -2,8 +2,8 @@ package io.althing.serving.oip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.canary.ReferenceProfile;
-import io.althing.canary.ReferenceSketch;
+import io.althing.canary.drift.ReferenceProfile;
+import io.althing.canary.drift.ReferenceSketch;
 import io.althing.earlywarning.RequestWatch;
 import io.althing.serving.evidence.Arm;
 import io.althing.telemetry.Sighting;

@@ -1,7 +1,7 @@
 package io.althing.chaos.sim.log;
 
 import io.althing.audit.TreeHead;
-import io.althing.registry.Sha256;
+import io.althing.registry.values.Sha256;
 import io.althing.store.Applier;
 import io.althing.store.LogRecord;
 

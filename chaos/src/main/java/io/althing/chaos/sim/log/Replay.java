@@ -1,11 +1,11 @@
 package io.althing.chaos.sim.log;
 
 import io.althing.codec.Codecs;
-import io.althing.registry.SignatureCheck;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.values.SignatureCheck;
 import io.althing.store.Applier;
 import io.althing.store.LogRecord;
-import io.althing.store.MemoryKeyValue;
+import io.althing.store.kv.MemoryKeyValue;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;

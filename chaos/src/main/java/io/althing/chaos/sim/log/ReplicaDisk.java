@@ -1,6 +1,6 @@
 package io.althing.chaos.sim.log;
 
-import io.althing.store.MemoryKeyValue;
+import io.althing.store.kv.MemoryKeyValue;
 import java.util.ArrayList;
 import java.util.List;
 

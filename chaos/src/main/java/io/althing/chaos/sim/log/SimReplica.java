@@ -1,8 +1,8 @@
 package io.althing.chaos.sim.log;
 
 import io.althing.chaos.sim.time.SimClock;
-import io.althing.registry.NodeId;
 import io.althing.registry.RegistryState;
+import io.althing.registry.values.NodeId;
 import io.althing.store.AuditReader;
 import io.althing.store.RegistryStore.AppliedNotice;
 import io.althing.store.StoredAudit;

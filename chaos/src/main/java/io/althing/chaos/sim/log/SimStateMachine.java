@@ -4,7 +4,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.rules.Registry;
 import io.althing.store.Applier;
 import io.althing.store.LogRecord;
-import io.althing.store.MemoryKeyValue;
+import io.althing.store.kv.MemoryKeyValue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.althing.chaos.sim.log;
 
 import io.althing.codec.Codecs;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
 import io.althing.registry.RegistryState;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.NodeId;
 import io.althing.store.AuditReader;
 import io.althing.store.Consistency;
 import io.althing.store.Read;

@@ -2,15 +2,15 @@ package io.althing.chaos.sim.part;
 
 import io.althing.agent.link.RegistryAnswer;
 import io.althing.agent.link.RegistryLink;
-import io.althing.registry.Blob;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Region;
-import io.althing.registry.Sha256;
-import io.althing.registry.SignedStatement;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.SignedStatement;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.values.Blob;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Sha256;
+import io.althing.registry.values.VersionId;
 import java.util.concurrent.CompletableFuture;
 
 /** Listens in on an agent's line: what it signed, and when it last heard the registry with a quorum. */

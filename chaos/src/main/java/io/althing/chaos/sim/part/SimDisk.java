@@ -1,11 +1,11 @@
 package io.althing.chaos.sim.part;
 
-import io.althing.agent.AgentFiles;
 import io.althing.agent.journal.JournalFile;
 import io.althing.agent.journal.JournalWriter;
+import io.althing.agent.port.AgentFiles;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
 import io.althing.serving.route.FenceStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package io.althing.chaos.sim.part;
 
-import io.althing.agent.Observations;
-import io.althing.agent.VersionHost;
+import io.althing.agent.port.Observations;
+import io.althing.agent.port.VersionHost;
 import io.althing.chaos.sim.promise.ServingCheck;
 import io.althing.chaos.sim.time.Agenda;
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.Region;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.TrafficRouter;
 import java.util.Map;

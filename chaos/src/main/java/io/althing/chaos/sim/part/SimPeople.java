@@ -2,10 +2,10 @@ package io.althing.chaos.sim.part;
 
 import io.althing.chaos.sim.time.Agenda;
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.Actor;
-import io.althing.registry.Command;
-import io.althing.registry.ModelName;
-import io.althing.registry.Proposal;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
 import io.althing.store.Receipt;
 import io.althing.store.StoreFailure;
 import java.time.Duration;

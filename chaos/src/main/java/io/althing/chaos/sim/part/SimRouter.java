@@ -1,8 +1,8 @@
 package io.althing.chaos.sim.part;
 
 import io.althing.chaos.sim.promise.ServingCheck;
-import io.althing.registry.ModelName;
-import io.althing.registry.Region;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.Fenced;

@@ -1,15 +1,15 @@
 package io.althing.chaos.sim.part;
 
-import io.althing.agent.Observations;
+import io.althing.agent.port.Observations;
 import io.althing.chaos.sim.time.Agenda;
 import io.althing.chaos.sim.time.Dice;
-import io.althing.registry.ModelName;
-import io.althing.registry.RolloutId;
-import io.althing.registry.VersionId;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
-import io.althing.telemetry.ArmWindow;
-import io.althing.telemetry.ArmWindows;
-import io.althing.telemetry.LabelCounts;
+import io.althing.telemetry.count.ArmWindow;
+import io.althing.telemetry.count.ArmWindows;
+import io.althing.telemetry.count.LabelCounts;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.althing.chaos.sim.promise;
 
-import io.althing.registry.Command;
-import io.althing.registry.Event;
-import io.althing.registry.Outcome;
-import io.althing.registry.Proposal;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.command.Outcome;
+import io.althing.registry.command.Proposal;
 import io.althing.store.Applier;
 import io.althing.store.Receipt;
 import java.time.Instant;

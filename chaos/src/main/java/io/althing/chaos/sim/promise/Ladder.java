@@ -1,8 +1,8 @@
 package io.althing.chaos.sim.promise;
 
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Region;
 import java.util.List;
 
 /** Reads a policy's steps once more, in its own way. */

@@ -1,7 +1,7 @@
 package io.althing.chaos.sim.promise;
 
-import io.althing.registry.Command;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
 import io.althing.store.Receipt;
 import java.util.HashMap;
 import java.util.Map;

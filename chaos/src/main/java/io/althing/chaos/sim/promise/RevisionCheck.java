@@ -1,10 +1,10 @@
 package io.althing.chaos.sim.promise;
 
-import io.althing.registry.Command;
-import io.althing.registry.Event;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.Table;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.RolloutId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.althing.chaos.sim.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.Region;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

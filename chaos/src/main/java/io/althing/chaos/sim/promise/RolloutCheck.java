@@ -1,19 +1,19 @@
 package io.althing.chaos.sim.promise;
 
-import io.althing.registry.Event;
-import io.althing.registry.GlobalPolicy;
-import io.althing.registry.ModelName;
-import io.althing.registry.PolicyState;
-import io.althing.registry.Region;
-import io.althing.registry.RegionPolicy;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.RolloutId;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.VersionId;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicyState;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Policies;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.althing.chaos.sim.promise;
 
-import io.althing.registry.Command;
-import io.althing.registry.Region;
-import io.althing.registry.Signature;
-import io.althing.registry.SignedStatement;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.SignedStatement;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.Signature;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

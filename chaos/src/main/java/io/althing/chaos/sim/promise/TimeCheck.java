@@ -3,9 +3,9 @@ package io.althing.chaos.sim.promise;
 import io.althing.chaos.sim.log.SimReplica;
 import io.althing.chaos.sim.time.SimClock;
 import io.althing.registry.Clock;
-import io.althing.registry.Event;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
+import io.althing.registry.command.Event;
 import java.time.Instant;
 
 /** Time in the log never runs back; agreed time passes by ticks alone, and never faster than the fastest clock. */

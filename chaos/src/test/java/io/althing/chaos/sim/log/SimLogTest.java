@@ -3,10 +3,10 @@ package io.althing.chaos.sim.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.althing.registry.Command;
-import io.althing.registry.NodeId;
-import io.althing.registry.Proposal;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
+import io.althing.registry.command.Proposal;
+import io.althing.registry.values.NodeId;
 import io.althing.store.Consistency;
 import io.althing.store.Receipt;
 import io.althing.store.RegistryStore;

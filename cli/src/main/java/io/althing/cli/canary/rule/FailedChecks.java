@@ -1,7 +1,7 @@
 package io.althing.cli.canary.rule;
 
-import io.althing.canary.CanarySettings;
 import io.althing.canary.CheckCounts;
+import io.althing.canary.metric.CanarySettings;
 import java.util.List;
 
 /**

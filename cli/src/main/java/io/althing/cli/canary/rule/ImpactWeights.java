@@ -1,13 +1,13 @@
 package io.althing.cli.canary.rule;
 
-import io.althing.canary.ArmCounts;
-import io.althing.canary.CanarySettings;
 import io.althing.canary.CheckCounts;
-import io.althing.canary.HarmDirection;
 import io.althing.canary.MetricCounts;
-import io.althing.canary.MetricKind;
-import io.althing.canary.MetricSettings;
-import io.althing.canary.Readings;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.HarmDirection;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
+import io.althing.canary.metric.Readings;
 import java.util.List;
 import java.util.Locale;
 

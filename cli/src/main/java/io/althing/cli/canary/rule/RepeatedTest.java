@@ -1,10 +1,10 @@
 package io.althing.cli.canary.rule;
 
-import io.althing.canary.CanarySettings;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
-import io.althing.canary.MetricKind;
-import io.althing.canary.MetricSettings;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.MetricKind;
+import io.althing.canary.metric.MetricSettings;
 import java.util.List;
 
 /** A classical two-sided two-proportion z-test at five per cent on the running totals, done anew at each check. */

@@ -1,6 +1,6 @@
 package io.althing.cli.canary.rule;
 
-import io.althing.canary.CanarySettings;
+import io.althing.canary.metric.CanarySettings;
 import java.util.Locale;
 
 /** The usual rules by name. Baselines to compare with: none of them bounds how often a harmless canary is rolled back. */

@@ -1,9 +1,9 @@
 package io.althing.cli.canary.rule;
 
-import io.althing.canary.CanarySettings;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
-import io.althing.canary.MetricSettings;
+import io.althing.canary.metric.CanarySettings;
+import io.althing.canary.metric.MetricSettings;
 import java.util.List;
 import java.util.Locale;
 

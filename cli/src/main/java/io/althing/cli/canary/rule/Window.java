@@ -1,9 +1,9 @@
 package io.althing.cli.canary.rule;
 
-import io.althing.canary.ArmCounts;
-import io.althing.canary.ArmCounts.CellCount;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
+import io.althing.canary.metric.ArmCounts;
+import io.althing.canary.metric.ArmCounts.CellCount;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

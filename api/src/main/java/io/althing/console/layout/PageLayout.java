@@ -1,0 +1,101 @@
+package io.althing.console.layout;
+
+import io.althing.page.Words;
+import io.althing.registry.Freeze;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
+import io.althing.registry.Table;
+import io.althing.registry.values.Actor;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.store.StoreStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * What every page shows around its own matter.
+ *
+ * @param title of the page
+ * @param section which entry of the menu it belongs to
+ * @param region whose node made it
+ * @param silent how long this region has not heard the others; empty if it does
+ * @param whole false for the content alone
+ * @param models the model that the page is about, if any, and the main model of a segment
+ * @param silentAgents a sentence for each that is silent in a region of that model; its region confirms without it
+ */
+public record PageLayout(String title, String section, Region region, Actor actor, Optional<Duration> silent,
+        boolean whole, List<ModelName> models, List<String> silentAgents) {
+    private static final Duration USUAL = Duration.ofSeconds(5);
+
+    public PageLayout {
+        models = List.copyOf(models);
+        silentAgents = List.copyOf(silentAgents);
+    }
+
+    public PageLayout(String title, String section, Region region, Actor actor, Optional<Duration> silent,
+            boolean whole,
+            List<ModelName> models) {
+        this(title, section, region, actor, silent, whole, models, List.of());
+    }
+
+    public static PageLayout of(String title, String section, Region region, Actor actor, StoreStatus status) {
+        return new PageLayout(title, section, region, actor, Optional.of(status.age())
+                .filter(silence -> status.leader().isEmpty() || silence.compareTo(USUAL) > 0), true, List.of());
+    }
+
+    /** A copy around a whole page, or around nothing. */
+    public PageLayout with(boolean aWholePage) {
+        return new PageLayout(title, section, region, actor, silent, aWholePage, models, silentAgents);
+    }
+
+    /** A copy for a page about the model. */
+    public PageLayout about(RegistryState state, ModelName name) {
+        return new PageLayout(title, section, region, actor, silent, whole,
+                List.of(name, Segment.mainModel(state, name)),
+                state.all(Table.TARGETS, name + "/").stream()
+                        .flatMap(target -> state.get(Table.AGENTS, target.region().value()).stream())
+                        .flatMap(agents -> agents.advice().stream()).toList());
+    }
+
+    /** Whether the reader may change what all regions serve of the page's model. */
+    public boolean operates() {
+        return registers()
+                && actor.limits().stream().allMatch(limits -> limits.regions().isEmpty() && !models.isEmpty());
+    }
+
+    /** Whether the reader may create models, or add versions to the page's model. */
+    public boolean registers() {
+        return has(Actor.Role.OPERATOR)
+                && actor.limits().stream().allMatch(limits -> models.stream().allMatch(limits::include));
+    }
+
+    /** Whether the reader may lift the freeze. */
+    public boolean lifts(Freeze freeze) {
+        return has(Actor.Role.OPERATOR)
+                && actor.limits().stream()
+                        .allMatch(limits -> limits.contain(new Actor.Limits(freeze.models(), freeze.regions())));
+    }
+
+    /** Whether the reader's roles hold for the page's models in the rollout's regions. */
+    public boolean reaches(Rollout rollout) {
+        return actor.limits().stream()
+                .allMatch(limits -> models.stream().allMatch(limits::include) && limits.include(rollout.scope()));
+    }
+
+    public boolean has(Actor.Role role) {
+        return actor.has(role) || actor.has(Actor.Role.ADMIN);
+    }
+
+    /** What the reader may do, for the corner of the page. */
+    public String roles() {
+        return actor.roles().isEmpty() ? "viewer" : String.join(", ", actor.roles().stream().map(Words::of).toList());
+    }
+
+    /** The models for which a role must hold. */
+    public String modelNames() {
+        return models.stream().distinct().map(ModelName::value).collect(Collectors.joining(" and its main model "));
+    }
+}

@@ -1,0 +1,218 @@
+package io.althing.console.rollout;
+
+import io.althing.history.Difference;
+import io.althing.page.Words;
+import io.althing.registry.Clock;
+import io.althing.registry.ModelDetails;
+import io.althing.registry.Probation;
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.Segments;
+import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** A rollout's way through the regions. */
+public record Journey(Rollout rollout, Optional<String> title, List<Part> parts) {
+    private static final String UNCONFIRMED = "not confirmed yet";
+
+    public Journey {
+        parts = List.copyOf(parts);
+    }
+
+    /**
+     * One region's part.
+     *
+     * @param share of the users, in basis points; 0 at a step that gives none or no fixed one
+     * @param waits what the next step waits for, or why the region is where it is
+    * @param patience the policy's maxDuration in milliseconds, while the region waits for evidence on its canary
+    */
+    public record Part(Region region, String phase, int share, List<Step> steps, String waits, OptionalLong patience) {
+        public Part {
+            steps = List.copyOf(steps);
+        }
+    }
+
+    /**
+     * A step of the region's policy.
+     *
+     * @param state "done", "now" or "next"
+     * @param pause what follows it: a time, a person, or nothing
+     */
+    public record Step(String words, String state, String pause) {}
+
+    public static Journey of(RegistryState state, Rollout rollout, Clock now) {
+        return new Journey(rollout, ModelDetails.titleOf(state, rollout.model()),
+                state.all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
+                        .map(part -> part(state, rollout, part, now)).toList());
+    }
+
+    /** What the region waits for. The reason of a pause is long, and the same for all regions. */
+    public String waits(Part part) {
+        int pause = rollout.state() == Rollout.State.PAUSED
+                ? part.waits().indexOf(StepGates.stopped(rollout))
+                : -1;
+        return parts.stream().filter(other -> pause >= 0 && other.waits().endsWith(part.waits().substring(pause)))
+                .findFirst().filter(first -> !first.equals(part))
+                .map(first -> part.waits().substring(0, pause) + "paused, like " + first.region()).orElse(part.waits());
+    }
+
+    private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
+        RegionPolicy policy = ModelPolicies.of(state, rollout, part);
+        String waits = part.open() || part.phase() == RegionRollout.Phase.MONITORING
+                ? ToldWaits.of(state, rollout.id(), part.region(), now)
+                        .map(wait -> (unsaid(state, rollout, part, wait) ? "not confirmed yet; " : "") + wait.detail())
+                        .orElse("")
+                : part.phase() == RegionRollout.Phase.ROLLED_BACK
+                        ? back(state, rollout, part)
+                        : withWait(promoted(state, rollout, part), unconfirmed(state, rollout, part, now));
+        boolean fixed = part.phase() != RegionRollout.Phase.CANARY
+                || policy.steps().get(part.step()) instanceof RegionPolicy.Step.SetWeight;
+        boolean never = part.phase() == RegionRollout.Phase.WAITING && rollout.state().ended();
+        return new Part(part.region(), never ? "not begun" : Words.phase(rollout, part),
+                fixed ? part.weightBasisPoints() : 0,
+                steps(policy, part, Difference.previous(state, rollout, part), rollout.version()),
+                quarantine(state, rollout, part) + waits,
+                part.phase() == RegionRollout.Phase.CANARY
+                        && (part.passed() < part.step() || StepGates.next(state, rollout.id(), part.region(), now)
+                                .filter(wait -> wait.rule().equals("promote-evidence")).isPresent())
+                                        ? OptionalLong.of(policy.analysis().maxDurationMillis())
+                                        : OptionalLong.empty());
+    }
+
+    private static String withWait(String serves, String wait) {
+        if (wait.isEmpty()) {
+            return serves;
+        }
+        return serves.isEmpty() || serves.equals(UNCONFIRMED) ? wait : serves + "; " + wait;
+    }
+
+    /** Why a rollout still waits for a promoted region. */
+    private static String unconfirmed(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
+        return rollout.state().ended()
+                ? ""
+                : ToldWaits.of(state, rollout.id(), part.region(), now)
+                        .filter(wait -> wait.rule().equals("unconfirmed"))
+                        .map(ToldWaits.ToldWait::detail).orElse("");
+    }
+
+    /** The reason of the request has overridden it, perhaps unknowingly: whoever approves must know. */
+    private static String quarantine(RegistryState state, Rollout rollout, RegionRollout part) {
+        return rollout.state() == Rollout.State.AWAITING_APPROVAL && part.open()
+                ? state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                        .flatMap(version -> Segments.quarantine(state, version))
+                        .map(why -> rollout.version() + " is quarantined (" + why + "); ").orElse("")
+                : "";
+    }
+
+    /** Whether the region has yet to confirm its step, and waits for something else first. */
+    private static boolean unsaid(RegistryState state, Rollout rollout, RegionRollout part, ToldWaits.ToldWait wait) {
+        return part.phase() == RegionRollout.Phase.CANARY && !wait.rule().equals("unconfirmed")
+                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                        .filter(target -> !target.confirmed()).isPresent();
+    }
+
+    /** Until the region says that it followed, its users may still get the version. They may also have it from another rollout. */
+    private static String back(RegistryState state, Rollout rollout, RegionRollout part) {
+        return state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                .map(target -> {
+                    if (target.names(rollout.version())) {
+                        return (target.confirmed() ? "serves " : "is to serve ") + CanaryWords.target(state, target)
+                                + " now; ";
+                    }
+                    return Regions.lingering(state, target).contains(rollout.version())
+                            ? "not confirmed yet, may still serve " + rollout.version() + "; "
+                            : "";
+                }).orElse("") + part.why()
+                + switch (part.recovery()) {
+                    case WATCHING -> "; watches whether its users recover";
+                    case NOT_RECOVERED -> "; its users did not recover";
+                    case UNKNOWN -> "; not known whether its users recovered";
+                    case NONE, RECOVERED -> "";
+                };
+    }
+
+    /** A region stays promoted in the rollout whatever it serves; this tells where the two differ. */
+    private static String promoted(RegistryState state, Rollout rollout, RegionRollout part) {
+        if (state.get(Table.MODELS, rollout.model().value()).filter(model -> RolloutList.belongs(rollout, model))
+                .isEmpty()) {
+            return "the model was renamed or deleted since";
+        }
+        if (state.get(Table.REGIONS, part.region().value()).isEmpty()) {
+            return "the region was removed since";
+        }
+        VersionId version = rollout.version();
+        return state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).map(target -> {
+            if (!target.names(version)) {
+                String aim = CanaryWords.target(state, target);
+                if (Regions.lingering(state, target).contains(version)) {
+                    return "is to serve " + aim + " now; not confirmed yet, may still serve " + version;
+                }
+                return target.confirmed() ? "serves " + aim + " now" : "is to serve " + aim + " now; not confirmed yet";
+            }
+            if (target.actual().filter(actual -> actual.stable().equals(Optional.of(version))
+                    || actual.canary().equals(Optional.of(version))).isEmpty()) {
+                return target.fault().map(fault -> "cannot serve " + fault.version() + ": " + fault.why())
+                        .orElse(UNCONFIRMED);
+            }
+            return state.get(Table.VERSIONS, Table.key(rollout.model(), version))
+                    .flatMap(row -> Segments.quarantine(state, row))
+                    .map(why -> "serves " + version + ", which is quarantined: " + why)
+                    .or(() -> target.actual().flatMap(actual -> canary(state, target, actual, version)))
+                    .or(() -> target.probation().filter(own -> own.rollout().equals(rollout.id()))
+                            .flatMap(Probation::until).filter(Instant.now()::isBefore)
+                            .map(until -> "on probation until " + Words.time(until) + " UTC"))
+                    .orElse("");
+        }).orElse("");
+    }
+
+    private static Optional<String> canary(RegistryState state, ServingTarget target, ServingTarget.Actual actual,
+            VersionId version) {
+        String share = CanaryWords.range(state, target).filter(range -> target.confirmed())
+                .orElse(Words.share(actual.weightBasisPoints()));
+        return actual.canary().filter(canary -> canary.equals(version) || actual.answersWith(canary))
+                .map(canary -> target.confirmed()
+                        ? canary + " has " + share + " of the users now"
+                        : canary + " had " + share + " of the users at the region's last report");
+    }
+
+    private static List<Step> steps(RegionPolicy policy, RegionRollout part, Optional<VersionId> previous,
+            VersionId version) {
+        boolean direct = previous.isEmpty() || (previous.get().equals(version) && (part.full() || part.step() < 0));
+        var steps = new ArrayList<Step>();
+        for (int i = direct ? policy.steps().size() - 1 : 0; i < policy.steps().size(); i++) {
+            if (policy.steps().get(i).basisPoints() > 0) {
+                boolean over = part.full() || i < part.step();
+                boolean now = i == part.step() && part.phase() == RegionRollout.Phase.CANARY;
+                steps.add(new Step(CanaryWords.of(policy.steps().get(i)), over ? "done" : now ? "now" : "next",
+                        pause(policy, i, now && part.lifted() >= i, part.slow() && !over)));
+            }
+        }
+        return steps;
+    }
+
+    /** @param lifted whether a person has ended the pause in advance */
+    private static String pause(RegionPolicy policy, int step, boolean lifted, boolean doubled) {
+        boolean person = !lifted && Policies.waitsForPerson(policy, step);
+        long pause = Policies.pauseAfter(policy, step) * (doubled ? 2 : 1);
+        if (pause == 0) {
+            return person ? "then a person" : "";
+        }
+        return "then " + (pause < 1000 ? pause + " ms" : Words.duration(Duration.ofMillis(pause)))
+                + (person ? " and a person" : "");
+    }
+}

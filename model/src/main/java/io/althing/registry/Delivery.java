@@ -1,8 +1,0 @@
-package io.althing.registry;
-
-/**
- * How far a webhook's receiver has been told.
- *
- * @param next the first audit entry that it was not told of
- */
-public record Delivery(String webhook, long next) {}

@@ -1,0 +1,58 @@
+package io.althing.raft.request;
+
+import com.alipay.sofa.jraft.closure.ReadIndexClosure;
+import com.alipay.sofa.jraft.core.NodeImpl;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells followers at once what is committed. JRaft does so with the next entry or heartbeat, so that after a lone write they would lag by up
+ * to a quarter of the election timeout: whoever wrote through a follower would wait that long, and so would a rollback in its region.
+ * Asking for a read index makes a leader send heartbeats now, and each carries the commit index.
+ */
+public final class CommitNews {
+    private static final Logger LOG = LoggerFactory.getLogger(CommitNews.class);
+    private static final byte[] NO_CONTEXT = {};
+
+    private final NodeImpl node;
+    private final BooleanSupplier moreFollow;
+    private final AtomicBoolean telling = new AtomicBoolean();
+    private final AtomicLong newest = new AtomicLong();
+    private final AtomicLong told = new AtomicLong();
+
+    /** @param moreFollow whether entries are about to leave that will carry the news */
+    public CommitNews(NodeImpl node, BooleanSupplier moreFollow) {
+        this.node = node;
+        this.moreFollow = moreFollow;
+    }
+
+    /** Does nothing unless this node leads and has nothing more to send; entries that have left do not carry the news. Never blocks, never throws. */
+    public void committed(long index) {
+        newest.accumulateAndGet(index, Math::max);
+        tell();
+    }
+
+    private void tell() {
+        try {
+            if (told.get() < newest.get() && node.isLeader(false) && !moreFollow.getAsBoolean()
+                    && telling.compareAndSet(false, true)) {
+                told.set(newest.get());
+                node.readIndex(NO_CONTEXT, new ReadIndexClosure() {
+                    @Override
+                    public void run(com.alipay.sofa.jraft.Status status, long known, byte[] context) {
+                        telling.set(false);
+                        if (status.isOk()) {
+                            tell();
+                        }
+                    }
+                });
+            }
+        } catch (IllegalStateException stopping) {
+            // thrown on to JRaft's thread this would end the node as if it were broken, or keep it from ever stopping
+            LOG.debug("nobody is told of index {}: {}", newest.get(), stopping.getMessage());
+        }
+    }
+}

@@ -1,9 +1,0 @@
-package io.althing.canary;
-
-/** Which way a metric hurts. */
-public enum HarmDirection {
-    /** More is worse: errors, latency. */
-    INCREASE,
-    /** Less is worse: accuracy, conversion, revenue. */
-    DECREASE
-}

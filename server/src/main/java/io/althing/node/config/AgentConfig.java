@@ -1,0 +1,263 @@
+package io.althing.node.config;
+
+import io.althing.node.process.ConfigException;
+import io.althing.registry.values.Region;
+import io.althing.serving.gateway.GatewaySettings;
+import io.althing.telemetry.prometheus.PrometheusSource;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What {@code althing agent --config} reads. Relative paths are relative to the file.
+ *
+ * @param api base of its own region's API
+ * @param authorities who may issue certificates for this cluster's nodes, PEM; left out where the API's certificate is a public one
+ * @param token a file with the agent's token on one line, for its owner only
+ * @param key the region's private key
+ * @param policy the region's policy file; read again when it changes
+ * @param data this agent's own directory: journal, fences, artifacts
+ * @param operations where labels and telemetry come in and status and metrics are read; nowhere if it is left out
+ * @param upstream base of a server that speaks the Open Inference Protocol v2 and runs the models in place of the embedded runtime;
+ *        {@code $model} and {@code $version} in it stand for the registry's names
+ * @param router where to POST traffic targets, if the user's own service splits the traffic in place of the gateway; such a service
+ *        sends in what it observes by {@code POST /v1/telemetry} and {@code POST /v1/feedback} on the operations port
+ * @param command starts a server for each version, which {@code upstream} then asks; see {@link BackendConfig}
+ * @param modelMemory how many MiB of memory the process of a model's version may use; 4096 by default
+ * @param prometheus where requests, errors and latencies are asked for, in place of the agent's own counts
+ * @param name of this agent, where its region has several
+ * @param upstreamRequests how many requests {@code upstream} gets at a time for each version, 1 to 64; 64 by default
+ * @param otherNodes bases of the APIs to use while {@code api} fails; by default those that the own node names
+ * @param backends the first that selects a model says how it is served; the fields above are for all other models
+ */
+public record AgentConfig(String region, URI api, Path token, Path key, Path policy, Path data, Gateway gateway,
+        Optional<Operations> operations,
+        Optional<URI> upstream, Optional<URI> router,
+        Optional<Prometheus> prometheus, Optional<Path> authorities, Optional<List<String>> command,
+        Optional<Integer> modelMemory, Optional<String> name, Optional<Integer> upstreamRequests,
+        Optional<List<URI>> otherNodes, Optional<List<BackendConfig>> backends) {
+    /** @throws IllegalArgumentException if a name or an address is none, two listeners have one address, or a model could not live in its memory */
+    public AgentConfig {
+        var _ = new Region(region);
+        if (name.filter(given -> !given.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")).isPresent()) {
+            throw new IllegalArgumentException(
+                    "name must be a letter or digit, then up to 63 letters, digits, dots, dashes or underscores, such"
+                            + " as the host's name, not '" + name.get() + "'");
+        }
+        ConfigFile.requireAddress("api", api);
+        otherNodes.ifPresent(nodes -> nodes.forEach(address -> ConfigFile.requireAddress("otherNodes", address)));
+        var _ = others(upstream, command, upstreamRequests, modelMemory, router, prometheus);
+        operations.ifPresent(own -> requireApart(own.address(), gateway));
+    }
+
+    /** The entry for the models that none of {@code backends} selects. Fields that have no effect here are no fault. */
+    private static BackendConfig others(Optional<URI> upstream, Optional<List<String>> command,
+            Optional<Integer> upstreamRequests, Optional<Integer> modelMemory, Optional<URI> router,
+            Optional<Prometheus> prometheus) {
+        boolean served = router.isEmpty();
+        return new BackendConfig(Optional.of(List.of("*")), Optional.empty(), upstream.filter(_ -> served),
+                Optional.empty(), command.filter(_ -> served), Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.empty(), upstreamRequests.filter(_ -> served),
+                modelMemory.filter(_ -> served && upstream.isEmpty()), router, prometheus, Optional.empty());
+    }
+
+    /** In the order in which they count; the last selects every model. */
+    public List<BackendConfig> entries() {
+        return Stream.concat(backends.orElse(List.of()).stream(),
+                Stream.of(others(upstream, command, upstreamRequests, modelMemory, router, prometheus))).toList();
+    }
+
+    /** This, with the other's {@code backends} and its fields for all other models. */
+    public AgentConfig withModelsOf(AgentConfig other) {
+        return new AgentConfig(region, api, token, key, policy, data, gateway, operations, other.upstream, other.router,
+                other.prometheus, authorities, other.command, other.modelMemory, name, other.upstreamRequests,
+                otherNodes, other.backends);
+    }
+
+    /** This, with another list of {@code backends}. */
+    public AgentConfig with(List<BackendConfig> entries) {
+        return new AgentConfig(region, api, token, key, policy, data, gateway, operations, upstream, router, prometheus,
+                authorities, command, modelMemory, name, upstreamRequests, otherNodes, Optional.of(entries));
+    }
+
+    /** Fields that were given and say how the agent serves models, which it does not where a router of the user's own splits the traffic. */
+    public List<String> withoutEffect() {
+        return router.isEmpty()
+                ? List.of()
+                : Stream.of(upstream.map(given -> "upstream"), command.map(given -> "command"),
+                        upstreamRequests.map(given -> "upstreamRequests"),
+                        modelMemory.map(given -> "modelMemory")).flatMap(Optional::stream).toList();
+    }
+
+    /** How the gateway behaves, as far as no other file is needed for it. */
+    public GatewaySettings gatewaySettings() {
+        return GatewaySettings.standard(new Region(region), gateway.address())
+                .with(GatewaySettings.Patience.of(gateway.timeout()));
+    }
+
+    /**
+     * Where users are served.
+     *
+     * @param proxy a file with the token by which the proxy in front proves itself, which then says whom a request is for
+     * @param trustCallers whether every caller may say so
+     * @param certificate of this port, PEM, with any intermediate ones; plain HTTP without it
+     * @param key of the certificate, PEM
+     * @param timeoutSeconds how long a request may take, 1 to 60; 10 by default
+     */
+    public record Gateway(String host, int port,
+            Optional<Path> proxy, Optional<Boolean> trustCallers, Optional<Path> certificate, Optional<Path> key,
+            Optional<Integer> timeoutSeconds) {
+        /** @throws IllegalArgumentException if the host or the port is none, two exclude each other, one lacks the other, or the time is out of range */
+        public Gateway {
+            ConfigFile.requireHost(host);
+            ConfigFile.requirePort("port", port);
+            requirePair(certificate, key);
+            if (proxy.isPresent() && trustCallers.orElse(false)) {
+                throw new IllegalArgumentException("proxy and trustCallers exclude each other");
+            }
+            requireTimeout(timeoutSeconds);
+        }
+
+        /** Where it listens. */
+        public GatewaySettings.Address address() {
+            return AgentConfig.address(host, port, certificate, key);
+        }
+
+        /** How long a request may take. */
+        public Duration timeout() {
+            return timeoutSeconds.map(Duration::ofSeconds).orElse(GatewaySettings.Patience.USUAL);
+        }
+
+        private Gateway beside(Path file) {
+            return new Gateway(host, port, proxy.map(file::resolveSibling), trustCallers,
+                    certificate.map(file::resolveSibling), key.map(file::resolveSibling),
+                    timeoutSeconds);
+        }
+    }
+
+    /**
+     * A listener that asks for a token.
+     *
+     * @param host 127.0.0.1 by default
+     * @param token a file with the token on one line, for its owner only
+     * @param certificate of this port, PEM, with any intermediate ones; plain HTTP without it
+     * @param key of the certificate, PEM
+     */
+    public record Operations(Optional<String> host, int port,
+            Path token, Optional<Path> certificate, Optional<Path> key) {
+        /** @throws IllegalArgumentException if the host or the port is none, or certificate and key are not both there */
+        public Operations {
+            host.ifPresent(ConfigFile::requireHost);
+            ConfigFile.requirePort("port", port);
+            requirePair(certificate, key);
+        }
+
+        /** Where it listens. */
+        public GatewaySettings.Address address() {
+            return AgentConfig.address(host.orElse("127.0.0.1"), port, certificate, key);
+        }
+
+        private Operations beside(Path file) {
+            return new Operations(host, port, file.resolveSibling(token), certificate.map(file::resolveSibling),
+                    key.map(file::resolveSibling));
+        }
+    }
+
+    /** Vert.x would let both listen there, and give them the connections in turn. */
+    private static void requireApart(GatewaySettings.Address operations, Gateway gateway) {
+        if (gateway.port() != 0 && operations.port() == gateway.port() && operations.host().equals(gateway.host())) {
+            throw new IllegalArgumentException(
+                    "operations.port needs a port of its own; " + gateway.port() + " is the gateway's");
+        }
+    }
+
+    private static void requireTimeout(Optional<Integer> timeoutSeconds) {
+        if (timeoutSeconds.filter(seconds -> seconds < 1 || seconds > 60).isPresent()) {
+            throw new IllegalArgumentException("timeoutSeconds must be 1 to 60, not " + timeoutSeconds.get());
+        }
+    }
+
+    private static void requirePair(Optional<Path> certificate, Optional<Path> key) {
+        if (certificate.isPresent() != key.isPresent()) {
+            throw new IllegalArgumentException("certificate and key belong together: give both or neither");
+        }
+    }
+
+    private static GatewaySettings.Address address(String host, int port, Optional<Path> certificate,
+            Optional<Path> key) {
+        return new GatewaySettings.Address(host, port, certificate
+                .flatMap(chain -> key.map(own -> new GatewaySettings.Certificate(chain, own))));
+    }
+
+    /**
+     * A Prometheus server that has counters of both arms.
+     *
+     * @param server its base, for example {@code http://127.0.0.1:9090}
+     * @param requests PromQL of the counter of requests, with {@code $model} and {@code $arm}; the gateway's own by default
+     * @param errors of failed requests
+     * @param latency of the buckets of a classic histogram in seconds
+     * @param timeoutSeconds of one question, 1 to 60; 5 by default
+     * @param headers a file with the headers that the server asks for, one a line, for its owner only
+     * @param delaySeconds how old the counters are that it is asked for, so that remote write has brought all of them; 0 to 300, 0 by default
+     */
+    public record Prometheus(URI server, Optional<String> requests,
+            Optional<String> errors, Optional<String> latency, Optional<Integer> timeoutSeconds,
+            Optional<Path> headers, Optional<Integer> delaySeconds) {
+        /** @throws IllegalArgumentException naming the field and what it must be */
+        public Prometheus {
+            requireTimeout(timeoutSeconds);
+            if (delaySeconds.filter(seconds -> seconds < 0 || seconds > 300).isPresent()) {
+                throw new IllegalArgumentException("delaySeconds must be 0 to 300, not " + delaySeconds.get());
+            }
+            settings(server, requests, errors, latency, timeoutSeconds);
+        }
+
+        Prometheus beside(Path file) {
+            return new Prometheus(server, requests, errors, latency, timeoutSeconds, headers.map(file::resolveSibling),
+                    delaySeconds);
+        }
+
+        public Duration delay() {
+            return Duration.ofSeconds(delaySeconds.orElse(0));
+        }
+
+        /** With every default filled in. */
+        public PrometheusSource.Settings settings() {
+            return settings(server, requests, errors, latency, timeoutSeconds);
+        }
+
+        private static PrometheusSource.Settings settings(URI server, Optional<String> requests,
+                Optional<String> errors, Optional<String> latency, Optional<Integer> timeoutSeconds) {
+            PrometheusSource.Settings usual = PrometheusSource.Settings.ofGateway(server);
+            return new PrometheusSource.Settings(server, requests.orElse(usual.requests()),
+                    errors.orElse(usual.errors()), latency.orElse(usual.latency()),
+                    timeoutSeconds.map(Duration::ofSeconds).orElse(usual.timeout()));
+        }
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @throws ConfigException naming file, field and what is wrong
+     */
+    public static AgentConfig read(Path file) throws ConfigException {
+        AgentConfig config = asWritten(file);
+        Path here = file.toAbsolutePath();
+        return new AgentConfig(config.region, config.api, here.resolveSibling(config.token),
+                here.resolveSibling(config.key),
+                here.resolveSibling(config.policy), ConfigFile.data(file, config.data),
+                config.gateway.beside(here), config.operations.map(own -> own.beside(here)),
+                config.upstream, config.router, config.prometheus.map(own -> own.beside(here)),
+                config.authorities.map(here::resolveSibling),
+                config.command, config.modelMemory, config.name, config.upstreamRequests, config.otherNodes,
+                config.backends.map(all -> all.stream().map(entry -> entry.beside(here)).toList()));
+    }
+
+    /** As {@link #read}, with relative paths as they are. */
+    public static AgentConfig asWritten(Path file) throws ConfigException {
+        return ConfigFile.read(file, AgentConfig.class);
+    }
+}

@@ -1,0 +1,138 @@
+package io.althing.node.config;
+
+import io.althing.agent.port.VersionHost;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.serving.backend.Backend;
+import io.althing.serving.gateway.GatewaySettings;
+import io.althing.serving.onnx.ModelProcesses;
+import io.althing.serving.openai.OpenAiSettings;
+import io.althing.serving.runtime.Endpoint;
+import io.althing.serving.runtime.Protocol;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * An entry of {@code backends} in the agent's configuration; docs/AGENT.md has the fields.
+ *
+ * @param models names, or prefixes followed by {@code *}
+ * @param tags {@code KEY} or {@code KEY=VALUE}; a model with one of them is selected, too
+ */
+public record BackendConfig(Optional<List<String>> models, Optional<List<String>> tags, Optional<URI> upstream,
+        Optional<Protocol> protocol, Optional<List<String>> command, Optional<String> servedAs,
+        Optional<Path> credentials, Optional<Integer> loadSeconds, Optional<Integer> timeoutSeconds,
+        Optional<Integer> upstreamRequests, Optional<Integer> modelMemory, Optional<URI> router,
+        Optional<AgentConfig.Prometheus> prometheus, Optional<OpenAiSettings> openai) {
+    private static final int LONGEST_LOAD_SECONDS = 86_400;
+    private static final int LONGEST_REQUEST_SECONDS = 3_600;
+    private static final int MOST_STREAMS = 8_192;
+
+    /** @throws IllegalArgumentException if it selects nothing, a value is out of range, or a field would have no effect */
+    public BackendConfig {
+        requireSelector(models.orElse(List.of()), tags.orElse(List.of()));
+        router.ifPresent(address -> ConfigFile.requireAddress("router", address));
+        Map<String, Optional<?>> ofServer = new LinkedHashMap<>();
+        ofServer.put("command", command);
+        ofServer.put("protocol", protocol);
+        ofServer.put("servedAs", servedAs);
+        ofServer.put("credentials", credentials);
+        ofServer.put("timeoutSeconds", timeoutSeconds);
+        ofServer.put("upstreamRequests", upstreamRequests);
+        ofServer.forEach((field, value) -> refuse(field, value, upstream.isEmpty(), "without upstream"));
+        refuse("upstream", upstream, router.isPresent(), "beside router, whose service runs the models");
+        refuse("modelMemory", modelMemory, upstream.isPresent() || router.isPresent(), "unless the agent runs ONNX");
+        refuse("loadSeconds", loadSeconds, upstream.isEmpty() && router.isEmpty(), "without upstream or router");
+        boolean generates = protocol.equals(Optional.of(Protocol.OPENAI));
+        refuse("openai", openai, !generates, "without `protocol: openai`");
+        requireRange("loadSeconds", loadSeconds, LONGEST_LOAD_SECONDS);
+        requireRange("timeoutSeconds", timeoutSeconds, LONGEST_REQUEST_SECONDS);
+        requireRange("upstreamRequests", upstreamRequests,
+                generates ? MOST_STREAMS : GatewaySettings.Limits.AT_AN_UPSTREAM);
+        if (modelMemory.filter(mebibytes -> mebibytes < 256).isPresent()) {
+            throw new IllegalArgumentException("modelMemory must be 256 (MiB) or more, not " + modelMemory.get());
+        }
+        if (command.filter(List::isEmpty).isPresent()) {
+            throw new IllegalArgumentException("command is empty; name a program and its arguments");
+        }
+        upstream.ifPresent(address -> Backend.Server.require(address, command.orElse(List.of())));
+    }
+
+    /** Has these models asked at a server that is there. */
+    public static BackendConfig of(List<String> models, Protocol protocol, URI upstream) {
+        return new BackendConfig(Optional.of(models), Optional.empty(), Optional.of(upstream), Optional.of(protocol),
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    private static void requireSelector(List<String> models, List<String> tags) {
+        if (models.isEmpty() && tags.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "it selects no model; give models, such as [chat, \"llm-*\"], or tags, such as [kind=chat]");
+        }
+        models.stream().filter(name -> !name.matches("[^*\\s]+\\*?|\\*")).findFirst().ifPresent(name -> {
+            throw new IllegalArgumentException("models has '" + name + "'; write a name, or a prefix followed by *");
+        });
+        tags.stream().filter(tag -> tag.isBlank() || tag.startsWith("=")).findFirst().ifPresent(tag -> {
+            throw new IllegalArgumentException("tags has '" + tag + "'; write KEY or KEY=VALUE");
+        });
+    }
+
+    private static void refuse(String field, Optional<?> value, boolean idle, String when) {
+        if (value.isPresent() && idle) {
+            throw new IllegalArgumentException(field + " has no effect " + when);
+        }
+    }
+
+    private static void requireRange(String field, Optional<Integer> value, int most) {
+        if (value.filter(number -> number < 1 || number > most).isPresent()) {
+            throw new IllegalArgumentException(field + " must be 1 to " + most + ", not " + value.get());
+        }
+    }
+
+    public RegionPolicy.Selector selector() {
+        return new RegionPolicy.Selector(models.orElse(List.of()), tags.orElse(List.of()));
+    }
+
+    /**
+     * Empty where the router's service runs the models.
+     *
+     * @param timeout the gateway's
+     */
+    public Optional<Backend> backend(Duration timeout) {
+        if (router.isPresent()) {
+            return Optional.empty();
+        }
+        if (upstream.isEmpty()) {
+            return Optional.of(new Backend.Onnx(
+                    modelMemory.map(mebibytes -> (long) mebibytes << 20).orElse(ModelProcesses.USUAL_MEMORY), timeout));
+        }
+        Protocol spoken = protocol.orElse(Protocol.OIP);
+        return Optional.of(new Backend.Server(spoken, upstream.get(), command.orElse(List.of()), servedAs, credentials,
+                timeoutSeconds.map(Duration::ofSeconds)
+                        .orElse(spoken == Protocol.OPENAI ? OpenAiSettings.WHOLE_ANSWER : timeout),
+                upstreamRequests.map(OptionalInt::of).orElseGet(OptionalInt::empty),
+                loadSeconds.map(Duration::ofSeconds).orElse(Endpoint.USUAL_LOADING),
+                openai.orElse(OpenAiSettings.USUAL)));
+    }
+
+    /** How long a version may be missing. The wait for a started server is part of each attempt. */
+    public Duration loading() {
+        return loadSeconds.filter(_ -> command.isEmpty()).map(Duration::ofSeconds).orElse(VersionHost.USUAL_LOADING);
+    }
+
+    /** Whether Prometheus is asked for the user's own requests, but for the gateway's errors. */
+    public boolean mayMissErrors() {
+        return prometheus.filter(own -> own.requests().isPresent() && own.errors().isEmpty()).isPresent();
+    }
+
+    BackendConfig beside(Path file) {
+        return new BackendConfig(models, tags, upstream, protocol, command, servedAs,
+                credentials.map(file::resolveSibling), loadSeconds, timeoutSeconds, upstreamRequests, modelMemory,
+                router, prometheus.map(own -> own.beside(file)), openai.map(own -> own.in(file.resolveSibling(""))));
+    }
+}
