@@ -3,12 +3,14 @@ package io.althing.registry;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.PolicySet;
+import io.althing.registry.refusal.Refusal;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,6 +25,23 @@ public sealed interface Cause {
 
     /** A sentence that an earlier release stored, and what the conversion of its state found in it. */
     record Converted(String text, List<Cause> meanings) implements Cause {}
+
+    /** Why a command was refused. */
+    record Refused(String kind, List<Cause> facts) implements Cause {
+        /** @param facts causes, names and numbers; a collection of names is one fact, and an empty {@code Optional} says nothing */
+        public static Refused of(Refusal kind, Object... facts) {
+            return new Refused(kind.name(), Stream.of(facts).map(Refused::fact).toList());
+        }
+
+        private static Cause fact(Object fact) {
+            return switch (fact) {
+                case Cause cause -> cause;
+                case Optional<?> maybe -> maybe.map(Refused::fact).orElseGet(() -> new Text(""));
+                case Collection<?> names -> new Text(String.join(", ", names.stream().map(String::valueOf).toList()));
+                default -> new Text(fact.toString());
+            };
+        }
+    }
 
     /** A cause, followed by its circumstances. */
     record Several(List<Cause> causes) implements Cause {}

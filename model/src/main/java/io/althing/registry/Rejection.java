@@ -1,33 +1,80 @@
 package io.althing.registry;
 
+import io.althing.registry.refusal.Refusal;
 import io.althing.registry.values.Region;
+import io.althing.registry.values.Told;
 import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
 
-/** Why a command was refused: a value, not an exception. Each says what to do about it. */
+/**
+ * Why a command was refused: a value, not an exception. The record says how programs take it, and its {@link Cause.Refused} what happened. One that an
+ * earlier release remembered has a {@link Cause.Text}.
+ */
 public sealed interface Rejection {
-    /** What to tell a person. */
-    String detail();
+    Cause why();
 
-    record NotFound(String noun, String id, String detail) implements Rejection {}
+    /** What to tell a person; not for the rules. */
+    default String detail() {
+        return Sentences.of(why());
+    }
 
-    record AlreadyExists(String noun, String id, String detail) implements Rejection {}
+    default boolean is(Refusal kind) {
+        return why().main() instanceof Cause.Refused refused && refused.kind().equals(kind.name());
+    }
+
+    record NotFound(String noun, String id, @Told("detail") Cause why) implements Rejection {
+        public NotFound(String noun, String id, String detail) {
+            this(noun, id, new Cause.Text(detail));
+        }
+    }
+
+    record AlreadyExists(String noun, String id, @Told("detail") Cause why) implements Rejection {
+        public AlreadyExists(String noun, String id, String detail) {
+            this(noun, id, new Cause.Text(detail));
+        }
+    }
 
     /** Somebody else changed it first. */
-    record StaleRevision(String noun, String id, long expected, long actual, String detail) implements Rejection {}
+    record StaleRevision(String noun, String id, long expected, long actual, @Told("detail") Cause why)
+            implements
+                Rejection {
+        public StaleRevision(String noun, String id, long expected, long actual, String detail) {
+            this(noun, id, expected, actual, new Cause.Text(detail));
+        }
+    }
 
     /** The command needs the revision the caller saw. */
-    record RevisionRequired(String noun, String id, String detail) implements Rejection {}
+    record RevisionRequired(String noun, String id, @Told("detail") Cause why) implements Rejection {
+        public RevisionRequired(String noun, String id, String detail) {
+            this(noun, id, new Cause.Text(detail));
+        }
+    }
 
-    record NotPermitted(String actor, String act, String detail) implements Rejection {}
+    record NotPermitted(String actor, String act, @Told("detail") Cause why) implements Rejection {
+        public NotPermitted(String actor, String act, String detail) {
+            this(actor, act, new Cause.Text(detail));
+        }
+    }
 
-    record BadSignature(Region region, String detail) implements Rejection {}
+    record BadSignature(Region region, @Told("detail") Cause why) implements Rejection {
+        public BadSignature(Region region, String detail) {
+            this(region, new Cause.Text(detail));
+        }
+    }
 
     /** @param flaw what is wrong, if it is more than the value's form */
-    record InvalidField(String field, String value, String detail, Optional<Flaw> flaw) implements Rejection {
+    record InvalidField(String field, String value, @Told("detail") Cause why, Optional<Flaw> flaw)
+            implements
+                Rejection {
+        public InvalidField(String field, String value, Cause why) {
+            this(field, value, why, Optional.empty());
+        }
         public InvalidField(String field, String value, String detail) {
-            this(field, value, detail, Optional.empty());
+            this(field, value, new Cause.Text(detail));
+        }
+        public InvalidField(String field, String value, String detail, Optional<Flaw> flaw) {
+            this(field, value, new Cause.Text(detail), flaw);
         }
     }
 
@@ -39,21 +86,38 @@ public sealed interface Rejection {
     }
 
     /** Well-formed, permitted, but not now. {@code rule} is a stable word for programs. */
-    record NotNow(String rule, String detail, Optional<Unmoved> unmoved) implements Rejection {
+    record NotNow(String rule, @Told("detail") Cause why, Optional<Unmoved> unmoved) implements Rejection {
+        public NotNow(String rule, Cause why) {
+            this(rule, why, Optional.empty());
+        }
         public NotNow(String rule, String detail) {
-            this(rule, detail, Optional.empty());
+            this(rule, new Cause.Text(detail));
+        }
+        public NotNow(String rule, String detail, Optional<Unmoved> unmoved) {
+            this(rule, new Cause.Text(detail), unmoved);
         }
     }
 
     /**
      * Why a rollback moves nobody, for callers that offer buttons in place of the commands that the detail advises.
      *
-     * @param facts the detail without its advice
+     * @param cause the refusal without its advice
      * @param stop the regions in which only a stop is left, with an empty list for all; absent if the caller has to name a version
      * @param unquarantined the version that has left already, and can still be quarantined
      */
-    record Unmoved(String facts, Optional<List<Region>> stop, Optional<VersionId> unquarantined) {}
+    record Unmoved(@Told("facts") Cause cause, Optional<List<Region>> stop, Optional<VersionId> unquarantined) {
+        public Unmoved(String facts, Optional<List<Region>> stop, Optional<VersionId> unquarantined) {
+            this(new Cause.Text(facts), stop, unquarantined);
+        }
+        public String facts() {
+            return Sentences.of(cause);
+        }
+    }
 
     /** The same request id was used for another request. */
-    record RequestIdReused(String requestId, String detail) implements Rejection {}
+    record RequestIdReused(String requestId, @Told("detail") Cause why) implements Rejection {
+        public RequestIdReused(String requestId, String detail) {
+            this(requestId, new Cause.Text(detail));
+        }
+    }
 }

@@ -2,6 +2,7 @@ package io.althing.registry;
 
 import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.policy.PolicySet;
+import io.althing.registry.refusal.Refusal;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -25,6 +26,7 @@ public final class Sentences {
         return switch (cause) {
             case Cause.Text c -> c.text();
             case Cause.Converted c -> c.text();
+            case Cause.Refused c -> Refusal.sentence(c.kind(), c.facts().stream().map(Sentences::of).toList());
             case Cause.Several c -> joined(c.causes(), Sentences::of, "; ");
             case Cause.Pauses c -> joined(c.causes(), Sentences::of, "; paused before: ");
             case Cause.BecauseOf c -> "because of " + c.version() + ": " + of(c.cause());

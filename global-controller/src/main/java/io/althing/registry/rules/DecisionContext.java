@@ -12,6 +12,8 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.command.Proposal;
 import io.althing.registry.command.SignedStatement;
 import io.althing.registry.policy.PolicyState;
+import io.althing.registry.refusal.Refusal;
+import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.region.Genesis;
 import io.althing.registry.values.Actor;
@@ -44,11 +46,36 @@ record DecisionContext(RegistryState state, Proposal proposal, Applied at, Signa
         return refuse(new Rejection.NotNow(rule, detail));
     }
 
+    static Outcome notNow(String rule, Refusal kind, Object... facts) {
+        return notNow(rule, Cause.Refused.of(kind, facts));
+    }
+
+    static Outcome notNow(String rule, Cause why) {
+        return refuse(new Rejection.NotNow(rule, why));
+    }
+
+    static Outcome invalid(String field, Object value, Refusal kind, Object... facts) {
+        return invalid(field, value, Cause.Refused.of(kind, facts));
+    }
+
+    static Outcome invalid(String field, Object value, Cause why) {
+        return refuse(new Rejection.InvalidField(field, brief(value.toString(), 200), why));
+    }
+
+    static Outcome exists(String noun, Object id, Refusal kind, Object... facts) {
+        return refuse(new Rejection.AlreadyExists(noun, id.toString(), Cause.Refused.of(kind, facts)));
+    }
+
+    /** The field names something that does not exist. */
+    static Outcome unknownName(String field, Object value, Refusal kind, Object... facts) {
+        return refuse(new Rejection.InvalidField(field, brief(value.toString(), 200), Cause.Refused.of(kind, facts),
+                Optional.of(Rejection.Flaw.UNKNOWN_NAME)));
+    }
+
     static Outcome invalid(String field, Object value, String detail) {
         return refuse(new Rejection.InvalidField(field, brief(value.toString(), 200), detail));
     }
 
-    /** The field names something that does not exist. */
     static Outcome unknownName(String field, Object value, String detail) {
         return refuse(new Rejection.InvalidField(field, brief(value.toString(), 200), detail,
                 Optional.of(Rejection.Flaw.UNKNOWN_NAME)));
@@ -101,16 +128,15 @@ record DecisionContext(RegistryState state, Proposal proposal, Applied at, Signa
     }
 
     static Outcome badSignature(Region region, String what) {
-        return refuse(new Rejection.BadSignature(region, "the " + what
-                + " is not signed with the key registered for region " + region + "; check the agent's key file"));
+        return refuse(new Rejection.BadSignature(region, Cause.Refused.of(RequestRefusal.BAD_SIGNATURE, what, region)));
     }
 
     static Outcome noSuch(String noun, Object id) {
-        return refuse(new Rejection.NotFound(noun, id.toString(), "there is no " + noun + " '" + id + "'"));
+        return refuse(new Rejection.NotFound(noun, id.toString(), Cause.Refused.of(RequestRefusal.NO_SUCH, noun, id)));
     }
 
     static Optional<Outcome> withoutReason(String reason) {
-        return Optional.of(invalid("reason", "", "say why; it is kept in the audit log")).filter(_ -> reason.isBlank());
+        return Optional.of(invalid("reason", "", RequestRefusal.NO_REASON)).filter(_ -> reason.isBlank());
     }
 
     /** Refuses the first of the regions that the cluster lacks. */
@@ -123,16 +149,14 @@ record DecisionContext(RegistryState state, Proposal proposal, Applied at, Signa
     Optional<Outcome> stale(String noun, Object id, long actual) {
         return proposal.expectedRevision().filter(expected -> expected != actual)
                 .map(expected -> refuse(new Rejection.StaleRevision(noun, id.toString(), expected, actual,
-                        noun + " '" + id + "' is at revision " + actual + ", not " + expected
-                                + "; read it again and repeat with If-Match: \"" + actual + "\"")));
+                        Cause.Refused.of(RequestRefusal.STALE_REVISION, noun, id, actual, expected))));
     }
 
     /** Like {@link #stale}, for acts that could do harm if they took effect late: a revision must be given. */
     Optional<Outcome> staleOrBlind(String noun, Object id, long actual) {
         if (proposal.expectedRevision().isEmpty()) {
             return Optional.of(refuse(new Rejection.RevisionRequired(noun, id.toString(),
-                    "this act needs If-Match with the revision you saw; " + noun + " '" + id + "' is at \"" + actual
-                            + "\"")));
+                    Cause.Refused.of(RequestRefusal.REVISION_REQUIRED, noun, id, actual))));
         }
         return stale(noun, id, actual);
     }

@@ -14,6 +14,7 @@ import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.command.Proposal;
 import io.althing.registry.command.RecordActivity;
+import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Blob;
@@ -102,8 +103,7 @@ public final class Registry {
             return DecisionContext.refuse(forbidden.get());
         }
         if (!(command instanceof Command.FormCluster) && state.get(Table.GENESIS, Table.ONLY).isEmpty()) {
-            return DecisionContext.notNow("not-formed",
-                    "the cluster has not been formed yet; wait until every seed has started");
+            return DecisionContext.notNow("not-formed", RequestRefusal.NOT_FORMED);
         }
         Optional<Rejection> beyond = TokenDecisions.beyondLimits(state, proposal.actor(), command);
         if (beyond.isPresent()) {
