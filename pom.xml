@@ -10,6 +10,7 @@
   <description>A multi-region replicated model registry with agreed rollouts, voted rollbacks and a provable log</description>
 
   <modules>
+    <module>test-stages</module>
     <module>audit-log</module>
     <module>support</module>
     <module>model</module>
@@ -85,8 +86,9 @@
     <althing.test.hot>-Xmx1g -XX:+UseSerialGC -XX:MaxInlineLevel=4 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=200000</althing.test.hot>
     <althing.test.tls/>
     <lint.skip>false</lint.skip>
-    <!-- `./althing test` with the option for all tests adds "long"; "soak" is run by name -->
-    <excluded.groups>long,soak</excluded.groups>
+    <!-- quick, long or all -->
+    <test.stage>quick</test.stage>
+    <excluded.groups>soak</excluded.groups>
   </properties>
 
   <dependencyManagement>
@@ -720,6 +722,7 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <excludedGroups>${excluded.groups}</excludedGroups>
           <systemPropertyVariables>
+            <test.stage>${test.stage}</test.stage>
             <jqwik.database>target/jqwik-database</jqwik.database>
             <java.awt.headless>true</java.awt.headless>
             <junit.jupiter.displayname.generator.default>org.junit.jupiter.api.DisplayNameGenerator$ReplaceUnderscores</junit.jupiter.displayname.generator.default>
@@ -728,4 +731,35 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>stages</id>
+      <activation>
+        <file>
+          <exists>src/test/java</exists>
+        </file>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.althing</groupId>
+          <artifactId>test-stages</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <!-- a test that is named runs whatever its stage -->
+      <id>by-name</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.stage>all</test.stage>
+      </properties>
+    </profile>
+  </profiles>
 </project>

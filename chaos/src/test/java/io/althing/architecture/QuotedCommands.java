@@ -31,7 +31,7 @@ final class QuotedCommands {
                 .getCommandSpec();
         // the launcher carries this one out
         Objects.requireNonNull(top.subcommands().get("test")).getCommandSpec().mixinStandardHelpOptions(true)
-                .addOption(OptionSpec.builder("--all").build());
+                .addOption(OptionSpec.builder("--all").build()).addOption(OptionSpec.builder("--long").build());
     }
 
     /** The arguments of each command in the line. A quoted text becomes a placeholder; brackets around optional parts are dropped. */

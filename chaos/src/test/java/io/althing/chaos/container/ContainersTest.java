@@ -36,7 +36,7 @@ class ContainersTest {
     @BeforeAll
     static void build() throws IOException {
         assumeTrue(DockerClientFactory.instance().isDockerAvailable(),
-                "skipped: there is no Docker engine here; .ci/run starts one where it is root");
+                "skipped: there is no Docker engine here");
         Shell.Said built = Shell.attempt("", List.of("env", "JAVA_HOME=" + System.getProperty("java.home"),
                 "../deploy/image/build.sh", ContainerArena.IMAGE));
         assertThat(built.exit()).as(built.output()).isZero();
