@@ -34,7 +34,8 @@ class StagesTest {
 
     @Test
     void the_classes_that_make_a_test_long_exist() {
-        assertThat(CostlyClasses.STARTERS).noneMatch(name -> ClassLoader.getSystemResource(name.replace('.', '/') + ".class") == null);
+        assertThat(CostlyClasses.STARTERS)
+                .noneMatch(name -> ClassLoader.getSystemResource(name.replace('.', '/') + ".class") == null);
     }
 
     private static boolean tagged(TestIdentifier test) {

@@ -16,7 +16,9 @@ public final class Records {
     /** What the record holds in the component. */
     public static Object value(Record record, RecordComponent component) {
         try {
-            return component.getAccessor().invoke(record);
+            Method accessor = component.getAccessor();
+            accessor.setAccessible(true);
+            return accessor.invoke(record);
         } catch (IllegalAccessException | InvocationTargetException e) {
             throw new IllegalStateException(record.getClass().getName() + " hides " + component.getName(), e);
         }
@@ -62,7 +64,9 @@ public final class Records {
         try {
             @SuppressWarnings("unchecked")
             var type = (Class<R>) record.getClass();
-            return type.getDeclaredConstructor(types).newInstance(values);
+            var constructor = type.getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            return constructor.newInstance(values);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(record.getClass().getName() + " cannot be built from its own values", e);
         }
