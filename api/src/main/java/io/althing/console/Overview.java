@@ -20,6 +20,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.InconclusiveDecisions;
@@ -254,7 +255,7 @@ public record Overview(PageLayout layout, List<Need> needs, List<Frozen> freezes
                 .map(Region::value).collect(Collectors.joining(", "));
         String regions = promotion.due().stream().filter(region -> StepGates
                 .next(state, rollout.id(), region, now)
-                .filter(wait -> Set.of(StepGates.PERSON, StepGates.WINDOW, StepGates.FROZEN).contains(wait.rule()))
+                .filter(wait -> Set.of(Wait.PERSON, Wait.WINDOW, Wait.FROZEN).contains(wait.rule()))
                 .isPresent()).map(Region::value).collect(Collectors.joining(", "));
         return regions.isEmpty()
                 ? Optional.empty()

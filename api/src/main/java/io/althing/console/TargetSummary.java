@@ -22,6 +22,7 @@ import io.althing.registry.rules.Leftovers;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Segments;
+import io.althing.registry.rules.Targets;
 import io.althing.registry.values.VersionId;
 import java.util.Comparator;
 import java.util.List;
@@ -76,7 +77,7 @@ record TargetSummary(RegistryState state, ServingTarget target, PastRollouts pas
 
     /** What the region may still serve and was taken back there, not merely replaced by a rollout, unless it leaves in steps. */
     private List<VersionId> takenBack(Optional<Rollout> latest) {
-        List<VersionId> lingering = Regions.lingering(state, target);
+        List<VersionId> lingering = Targets.lingering(state, target);
         if (lingering.isEmpty()) {
             return lingering;
         }

@@ -1,7 +1,7 @@
 package io.althing.planner;
 
+import io.althing.registry.Wait;
 import io.althing.registry.command.Command;
-import io.althing.registry.rules.StepGates;
 import java.util.List;
 
 /**
@@ -20,7 +20,7 @@ public record Plan(List<Due> due, List<Reason> reasons, boolean clock) {
     /** Whether something waits for the wall clock alone, so that a later plan may be another although nothing changed. */
     public boolean watch() {
         return reasons.stream()
-                .anyMatch(reason -> reason.rule().equals(StepGates.WINDOW) || reason.rule().equals(StepGates.FROZEN));
+                .anyMatch(reason -> reason.rule().equals(Wait.WINDOW) || reason.rule().equals(Wait.FROZEN));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Outcome;
@@ -117,12 +118,11 @@ public final class RolloutPlanner {
             for (Region region : WaveSchedule.order(rollout, Policies.global(state, rollout.policySet()))) {
                 // its give-up goes by the log's time, and must come before the step that the end of a freeze allows
                 Clock now = StepGates.clock(state, Silence.tooLong(state, region) ? Instant.EPOCH : at.time());
-                Optional<StepGates.Wait> wait = StepGates.next(state, rollout.id(), region, now);
+                Optional<Wait> wait = StepGates.next(state, rollout.id(), region, now);
                 if (wait.isPresent()) {
-                    String rule = wait.get().rule();
-                    clock |= rule.equals("pause") || rule.equals("bake") || rule.equals(StepGates.WINDOW)
-                            || rule.equals(StepGates.FROZEN);
-                    reasons.add(new Plan.Reason(Table.key(rollout.id(), region), rule, wait.get().detail()));
+                    clock |= wait.get().timed();
+                    reasons.add(
+                            new Plan.Reason(Table.key(rollout.id(), region), wait.get().rule(), wait.get().detail()));
                 } else {
                     advance(rollout, region);
                 }

@@ -173,7 +173,7 @@ class ManyRequestsTest {
     }
 
     private Optional<String> waits(RolloutId id) {
-        return StepGates.next(town.state(), id, Town.AP, 0).map(StepGates.Wait::rule);
+        return StepGates.next(town.state(), id, Town.AP, 0).map(Wait::rule);
     }
 
     private Outcome approve(RolloutId id) {

@@ -40,7 +40,7 @@ class RegionPolicyStoryTest {
 
     private static String waits(Town town, RolloutId id, Region region) {
         return StepGates.next(town.state(), id, region, StepGates.clock(town.state(), Town.NOON))
-                .map(StepGates.Wait::rule).orElse("nothing");
+                .map(Wait::rule).orElse("nothing");
     }
 
     private static Command.ReportFinding finding(RolloutId id, Region region, Finding finding) {

@@ -8,7 +8,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Silence;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.ToldWaits;
 import io.althing.registry.values.NodeId;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
@@ -64,7 +64,7 @@ class RegionStoryTest {
         RolloutId id = canary();
         town.passes(19_500);
         town.refused(Town.CONTROLLER, new Command.GiveUpRegion(Town.AP));
-        assertThat(StepGates.next(town.state(), id, Town.AP, town.agreed()).orElseThrow().detail())
+        assertThat(ToldWaits.of(town.state(), id, Town.AP, new Clock(Town.NOON, town.agreed())).orElseThrow().detail())
                 .contains("silent for 19 s");
     }
 

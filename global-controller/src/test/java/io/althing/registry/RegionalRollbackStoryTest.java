@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.Targets;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;
 import java.util.List;
@@ -119,7 +119,7 @@ class RegionalRollbackStoryTest {
         }
         town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(AP), "a law"));
 
-        assertThat(Regions.lingering(town.state(), town.target(AP)))
+        assertThat(Targets.lingering(town.state(), town.target(AP)))
                 .isEqualTo(confirmed ? List.of(Town.V1) : List.of(Town.V1, V2));
     }
 

@@ -41,7 +41,7 @@ class RollbackVoteStoryTest {
         assertThat(town.target(Town.US).canary()).isPresent();
         assertThat(town.rollbackVote(rollbackVote).result()).isEqualTo(RollbackVote.Result.OPEN);
         assertThat(town.rollbackVote(rollbackVote).voters()).containsExactly(Town.AP, Town.EU, Town.US);
-        assertThat(StepGates.next(town.state(), rollout, Town.US, town.agreed())).map(StepGates.Wait::rule)
+        assertThat(StepGates.next(town.state(), rollout, Town.US, town.agreed())).map(Wait::rule)
                 .contains("open-rollback-vote");
     }
 

@@ -55,7 +55,7 @@ class ServedBeforeStoryTest {
                 window(Window.Kind.ALLOW, "0 9 * * 1-5", 8))) {
             RolloutId id = passedOnFriday(weekend, FREEZE);
             assertThat(waitsAt(id, "2026-01-03T23:59:59Z")).isEmpty();
-            assertThat(waitsAt(id, "2026-01-04T00:00:00Z")).contains(StepGates.WINDOW);
+            assertThat(waitsAt(id, "2026-01-04T00:00:00Z")).contains(Wait.WINDOW);
         }
     }
 
@@ -252,7 +252,7 @@ class ServedBeforeStoryTest {
 
     private Optional<String> waitsAt(RolloutId id, String time) {
         return StepGates.next(town.state(), id, EU, new Clock(Instant.parse(time), town.agreed()))
-                .map(StepGates.Wait::rule);
+                .map(Wait::rule);
     }
 
     private static Window window(Window.Kind kind, String schedule, int hours) {

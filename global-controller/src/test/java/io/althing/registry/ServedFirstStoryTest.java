@@ -15,7 +15,6 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
 import io.althing.registry.rules.RegionView;
-import io.althing.registry.rules.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
@@ -91,7 +90,7 @@ class ServedFirstStoryTest {
         town.doesAt(OPERATOR, town.rollout(id).revision(), new Command.PromoteRollout(id, ""));
         town.passes(5_000);
         town.passed(id, US, true);
-        assertThat(List.of(town.waits(id, AP), town.waits(id, US))).containsExactly("nothing", StepGates.PERSON);
+        assertThat(List.of(town.waits(id, AP), town.waits(id, US))).containsExactly("nothing", Wait.PERSON);
     }
 
     @Test

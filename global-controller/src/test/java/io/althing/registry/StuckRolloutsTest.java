@@ -30,7 +30,7 @@ class StuckRolloutsTest {
         town.does(Town.OPERATOR, new Command.AbortRollout(id, "enough"));
     }
 
-    private static Optional<StepGates.Wait> wait(Town town, RolloutId id, Region region) {
+    private static Optional<Wait> wait(Town town, RolloutId id, Region region) {
         return StepGates.next(town.state(), id, region, town.agreed());
     }
 

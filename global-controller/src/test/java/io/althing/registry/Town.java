@@ -275,7 +275,7 @@ public final class Town {
 
     /** The rule by which the region's next step waits, or "nothing". */
     public String waits(RolloutId rollout, Region region) {
-        return StepGates.next(state, rollout, region, agreed()).map(StepGates.Wait::rule).orElse("nothing");
+        return StepGates.next(state, rollout, region, agreed()).map(Wait::rule).orElse("nothing");
     }
 
     /** The region's agent is heard again, and the time for its news passes. */

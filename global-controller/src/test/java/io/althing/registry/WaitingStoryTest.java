@@ -270,7 +270,7 @@ class WaitingStoryTest {
         town.passes(500);
 
         assertThat(StepGates.next(town.state(), id, Town.AP, StepGates.clock(town.state(), Town.NOON.minusSeconds(60)))
-                .map(StepGates.Wait::rule)).contains(StepGates.WINDOW);
+                .map(Wait::rule)).contains(Wait.WINDOW);
     }
 
     @Test

@@ -202,4 +202,38 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
                 outside, outsideUntil, promotable, lastCheck, policy, validated, findings, slow, gradual, recovery,
                 other, revision);
     }
+
+    /** Whether the region has taken a step, whatever became of it. */
+    public boolean begun() {
+        return step >= 0;
+    }
+
+    /** Whether the version was the region's stable one before the rollout. */
+    public boolean had(VersionId version) {
+        return previous.equals(Optional.of(version));
+    }
+
+    public boolean waiting() {
+        return phase == Phase.WAITING;
+    }
+
+    public boolean monitoring() {
+        return phase == Phase.MONITORING;
+    }
+
+    public boolean left() {
+        return phase == Phase.ROLLED_BACK;
+    }
+
+    /** Its state. */
+    public Part state() {
+        var now = new Part.Step(step, weightBasisPoints, stepSince, passed >= step, lifted >= step);
+        return switch (phase) {
+            case WAITING -> new Part.Waiting(validated);
+            case CANARY -> new Part.Canary(now);
+            case MONITORING -> new Part.Monitoring(now);
+            case PROMOTED -> new Part.Promoted(now);
+            case ROLLED_BACK -> new Part.Left(cause, gradual, recovery);
+        };
+    }
 }

@@ -4,6 +4,7 @@ import static io.althing.agent.World.AP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
+import io.althing.registry.Wait;
 import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.ToldWaits;
@@ -106,13 +107,13 @@ class SuspectedBreakdownTest extends UsersStory {
         users.failing = 1;
         world.until("a question", () -> world.state(id) == Rollout.State.PAUSED);
         world.resume(id);
-        assertThat(told(id).rule()).isEqualTo(StepGates.FAILING);
+        assertThat(told(id).rule()).isEqualTo(Wait.FAILING);
         assertThat(told(id).detail()).contains("has seen v2 fail", " s more", "--without-evidence")
                 .doesNotContain("compares");
 
         world.does(World.ADMIN, new FreezeRollouts(new FreezeId(id.value()), world.time().wall().plusSeconds(10),
                 List.of(), List.of(), "weekend"));
-        assertThat(told(id).rule()).isEqualTo(StepGates.FAILING);
+        assertThat(told(id).rule()).isEqualTo(Wait.FAILING);
         assertThat(told(id).detail()).contains("frozen until");
     }
 

@@ -19,6 +19,7 @@ import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Registry;
 import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.Targets;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.NodeId;
@@ -147,7 +148,7 @@ public record Preview(RegistryState state, Actor reader) {
     private String buttons(ModelName model, Optional<VersionId> unquarantined) {
         return unquarantined.map(version -> ". To quarantine it, press "
                 + (state.all(Table.TARGETS, model + "/").stream()
-                        .anyMatch(target -> Regions.lingering(state, target).contains(version))
+                        .anyMatch(target -> Targets.lingering(state, target).contains(version))
                                 ? "\"Roll back\""
                                 : "\"Quarantine\"")
                 + " beside it."

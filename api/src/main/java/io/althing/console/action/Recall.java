@@ -7,6 +7,7 @@ import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.Targets;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -67,7 +68,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                         + (targets.isEmpty() || !named.isEmpty() ? "" : howToName(state, model, targets)))
                 : preview.rollback(model, Optional.empty(), present);
         Map<Optional<VersionId>, Effect> effects = new HashMap<>(Map.of(Optional.empty(), unnamed));
-        Stream.of(served.stream(), targets.stream().flatMap(target -> Regions.lingering(state, target).stream()),
+        Stream.of(served.stream(), targets.stream().flatMap(target -> Targets.lingering(state, target).stream()),
                 unnamed.unquarantined().stream()).flatMap(each -> each).distinct()
                 .forEach(version -> effects.put(Optional.of(version),
                         preview.rollback(model, Optional.of(version), present).and(
@@ -90,7 +91,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         if (state.range(Table.VERSIONS, model + "/", Optional.empty(), 1).isEmpty()) {
             return "";
         }
-        return targets.stream().allMatch(target -> Regions.lingering(state, target).isEmpty())
+        return targets.stream().allMatch(target -> Targets.lingering(state, target).isEmpty())
                 ? " To name a version, press \"Quarantine\" beside it, unless it is quarantined already."
                 : " To name a version that a region may still serve, press \"Roll back\" beside it.";
     }

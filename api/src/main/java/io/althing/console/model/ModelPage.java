@@ -27,6 +27,7 @@ import io.althing.registry.catalog.Alias;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.rules.Pointers;
 import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.Targets;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
@@ -88,7 +89,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
                         List.of(), false,
                         state.all(Table.TARGETS, name + "/").stream()
                                 .map(target -> new Place(target, CanaryWords.share(state, target),
-                                        Regions.lingering(state, target), Difference.toBeReplaced(state, target)))
+                                        Targets.lingering(state, target), Difference.toBeReplaced(state, target)))
                                 .toList(),
                         ServingChart.NONE, List.of(), "", Optional.empty()));
     }

@@ -10,12 +10,13 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
-import io.althing.registry.rules.Regions;
 import io.althing.registry.rules.Segments;
 import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.Targets;
 import io.althing.registry.rules.ToldWaits;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
@@ -64,7 +65,7 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
     /** What the region waits for. The reason of a pause is long, and the same for all regions. */
     public String waits(Part part) {
         int pause = rollout.state() == Rollout.State.PAUSED
-                ? part.waits().indexOf(StepGates.stopped(rollout))
+                ? part.waits().indexOf(new Wait.NotRunning(rollout.id(), rollout.state(), rollout.cause()).detail())
                 : -1;
         return parts.stream().filter(other -> pause >= 0 && other.waits().endsWith(part.waits().substring(pause)))
                 .findFirst().filter(first -> !first.equals(part))
@@ -134,7 +135,7 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                         return (target.confirmed() ? "serves " : "is to serve ") + CanaryWords.target(state, target)
                                 + " now; ";
                     }
-                    return Regions.lingering(state, target).contains(rollout.version())
+                    return Targets.lingering(state, target).contains(rollout.version())
                             ? "not confirmed yet, may still serve " + rollout.version() + "; "
                             : "";
                 }).orElse("") + part.why()
@@ -159,7 +160,7 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
         return state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).map(target -> {
             if (!target.names(version)) {
                 String aim = CanaryWords.target(state, target);
-                if (Regions.lingering(state, target).contains(version)) {
+                if (Targets.lingering(state, target).contains(version)) {
                     return "is to serve " + aim + " now; not confirmed yet, may still serve " + version;
                 }
                 return target.confirmed() ? "serves " + aim + " now" : "is to serve " + aim + " now; not confirmed yet";

@@ -16,6 +16,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.Wait;
 import io.althing.registry.catalog.Alias;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.Finding;
@@ -40,7 +41,7 @@ import java.util.stream.IntStream;
  * rollbacks and time. One thread.
  */
 final class FuzzStory {
-    private static final List<String> PEOPLES_RULES = List.of(StepGates.PERSON, StepGates.WINDOW);
+    private static final List<String> PEOPLES_RULES = List.of(Wait.PERSON, Wait.WINDOW);
 
     private final Dice dice;
     private final List<ModelName> names;
@@ -286,7 +287,7 @@ final class FuzzStory {
     /** The controller takes the region's next step, or a person lets it if that is what the region waits for. */
     private Optional<Ask> step(RegistryState state, Rollout rollout, Region region) {
         long agreed = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
-        Optional<StepGates.Wait> wait = StepGates.next(state, rollout.id(), region, agreed);
+        Optional<Wait> wait = StepGates.next(state, rollout.id(), region, agreed);
         if (wait.isEmpty()) {
             return Optional.of(Ask.of(Callers.CONTROLLER, new Command.AdvanceRegion(rollout.id(), region,
                     StepGates.nextStep(state, rollout.id(), region).orElse(0))));

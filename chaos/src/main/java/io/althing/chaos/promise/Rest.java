@@ -6,6 +6,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.rules.StepGates;
 import io.althing.registry.values.VersionId;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class Rest {
         return restless(state).map(r -> "a rollout is " + r.state() + " for ever: " + RolloutPolicies.parts(state, r)
                 .stream().map(p -> p.phase() + " waits for " + StepGates.next(state, r.id(), p.region(),
                         StepGates.clock(state, state.get(Table.CLOCK, Table.ONLY).orElseThrow().time()))
-                        .map(StepGates.Wait::rule).orElse("nothing"))
+                        .map(Wait::rule).orElse("nothing"))
                 .distinct().sorted().toList())
                 .or(() -> state.all(Table.TARGETS, "").stream().filter(target -> bad(state, target)).findFirst()
                         .map(t -> t.region() + " still serves a version that was taken back, for it cannot serve the "

@@ -5,6 +5,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.rules.StepGates;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
  * its regions never wait for nothing but each other.
  */
 final class SomebodyIsAwaited implements Promise {
-    private static final Set<String> TIMES = Set.of("pause", "bake", StepGates.WINDOW, StepGates.FROZEN);
+    private static final Set<String> TIMES = Set.of("pause", "bake", Wait.WINDOW, Wait.FROZEN);
     private static final Set<String> REPORTS = Set.of("unconfirmed", "evidence", "promote-evidence", "silent",
             "validation",
             "agent-rolled-back", "monitoring", "dependency");
@@ -32,7 +33,7 @@ final class SomebodyIsAwaited implements Promise {
                 || moment.changed().contains(Table.DEADLINES) || moment.changed().contains(Table.TARGETS)) {
             Rollout.current(moment.state()).filter(rollout -> !goesOn(moment, rollout))
                     .forEach(rollout -> wrong.accept("a rollout that is " + rollout.state() + " waits for nobody: "
-                            + waits(moment, rollout).stream().map(StepGates.Wait::rule).sorted().toList()));
+                            + waits(moment, rollout).stream().map(Wait::rule).sorted().toList()));
         }
         if (moment.changed().contains(Table.LATEST_ROLLOUTS) || moment.changed().contains(Table.ACTIVE_ROLLOUTS)) {
             List<Rollout> current = Rollout.current(moment.state()).toList();
@@ -73,14 +74,14 @@ final class SomebodyIsAwaited implements Promise {
         return waits(moment, rollout).stream().allMatch(wait -> wait.detail().contains(command));
     }
 
-    private static List<StepGates.Wait> waits(Moment moment, Rollout rollout) {
+    private static List<Wait> waits(Moment moment, Rollout rollout) {
         return rollout.scope().stream().flatMap(region -> StepGates
                 .next(moment.state(), rollout.id(), region, StepGates.clock(moment.state(), moment.at())).stream())
                 .toList();
     }
 
     private static boolean moves(Moment moment, Rollout rollout, RegionRollout part) {
-        Optional<StepGates.Wait> wait = StepGates.next(moment.state(), rollout.id(), part.region(),
+        Optional<Wait> wait = StepGates.next(moment.state(), rollout.id(), part.region(),
                 StepGates.clock(moment.state(), moment.at()));
         if (wait.isEmpty() || TIMES.contains(wait.get().rule())) {
             return true;

@@ -7,6 +7,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
@@ -78,7 +79,7 @@ final class WaitsAsLongAsItSays implements Promise {
 
     private static Optional<String> waits(Moment moment, Rollout rollout, Region region) {
         return StepGates.next(moment.state(), rollout.id(), region, StepGates.clock(moment.state(), moment.at()))
-                .map(StepGates.Wait::rule);
+                .map(Wait::rule);
     }
 
     /** How long ago the last region of the waves before got all traffic; empty if none had to. */

@@ -4,6 +4,7 @@ import io.althing.chaos.sim.part.SimPeople;
 import io.althing.chaos.sim.part.SimPeople.Wish;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.rules.StepGates;
@@ -58,7 +59,7 @@ final class Operator {
     /** What it waits for, in the words that people read. */
     String waits() {
         return town.read(state -> StepGates.next(state, id, Town.region(),
-                state.get(Table.CLOCK, Table.ONLY).map(c -> c.agreedMillis()).orElse(0L))).map(StepGates.Wait::detail)
+                state.get(Table.CLOCK, Table.ONLY).map(c -> c.agreedMillis()).orElse(0L))).map(Wait::detail)
                 .orElse("");
     }
 

@@ -5,6 +5,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
+import io.althing.registry.WaitSentences;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
@@ -90,29 +91,29 @@ final class AgentLeases {
     }
 
     /** A rollout that the agent has rolled back and the region is still in. Only the agent's place in the list holds the region up there. */
-    private static Optional<RolloutSteps.Place> unreported(RegistryState state, Region region,
+    private static Optional<Place> unreported(RegistryState state, Region region,
             RegionAgents.Member member) {
         return member.report().rolledBack().stream()
-                .flatMap(id -> RolloutSteps.place(state, id, region).stream())
+                .flatMap(id -> Place.of(state, id, region).stream())
                 .filter(place -> place.part().compares() && place.rollout().state().analysed()).findFirst();
     }
 
     /** Refuses to end the rollout's monitoring while that would promote a version that an agent has rolled back. */
     static Optional<Outcome> rolledBackIn(RegistryState state, Rollout rollout) {
-        return rollout.scope().stream().flatMap(region -> RolloutSteps.place(state, rollout.id(), region).stream())
+        return rollout.scope().stream().flatMap(region -> Place.of(state, rollout.id(), region).stream())
                 .filter(place -> place.part().compares())
-                .flatMap(place -> rolledBack(state, place.part().region(), rollout.id())
+                .flatMap(place -> rolledBack(state, place.region(), rollout.id())
                         .map(agent -> refusal(state, place, agent)).stream())
                 .findFirst();
     }
 
-    private static Outcome refusal(RegistryState state, RolloutSteps.Place place, String agent) {
+    private static Outcome refusal(RegistryState state, Place place, String agent) {
         Rollout rollout = place.rollout();
-        Region region = place.part().region();
+        Region region = place.region();
         return DecisionContext.notNow(ROLLED_BACK, "agent " + agent + " of " + region + " has rolled "
                 + rollout.model() + " " + rollout.version() + " back, which the region has yet to report; "
                 + (rollout.state() == Rollout.State.PAUSED ? "resume rollout " + rollout.id() + " and " : "")
-                + "wait for that, or " + StepGates.leave(state, place));
+                + "wait for that, or " + WaitSentences.of(StepGates.exit(state, place)));
     }
 
     /** The sort is stable, so a leader stays until it is silent, or has no users while another agent has. */

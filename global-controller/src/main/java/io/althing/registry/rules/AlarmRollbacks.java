@@ -32,7 +32,7 @@ final class AlarmRollbacks {
         long policySet = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
         List<Region> alarmed = state.all(Table.ALARMS, raised.model() + "/").stream()
                 .filter(alarm -> alarm.open() && alarm.version().equals(raised.version())).map(Alarm::region)
-                .distinct().filter(region -> Regions.present(state, region))
+                .distinct().filter(region -> Presence.present(state, region))
                 .filter(region -> asks(state, policySet, raised, region) != RegionPolicy.OnAlarm.ALERT).toList();
         Optional<List<Region>> leaving = switch (asks(state, policySet, raised, raised.region())) {
             case ALERT -> Optional.empty();
@@ -68,7 +68,7 @@ final class AlarmRollbacks {
             Event.AlarmRaised raised, List<Region> alarmed) {
         List<Region> voters = state.all(Table.TARGETS, raised.model() + "/").stream()
                 .filter(target -> Alarm.watched(target.stable(), target.canary()).equals(Optional.of(raised.version())))
-                .map(ServingTarget::region).filter(region -> Regions.present(state, region)).toList();
+                .map(ServingTarget::region).filter(region -> Presence.present(state, region)).toList();
         return Optional.of(rules.abortScope() == GlobalPolicy.AbortScope.FLEET ? List.<Region>of() : alarmed)
                 .filter(_ -> VoteCounting.carried(rules, voters, alarmed));
     }

@@ -13,14 +13,10 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.RolloutId;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,84 +24,16 @@ import java.util.stream.Stream;
 public final class Approvals {
     private Approvals() {}
 
-    /** The greatest number of approvals that any of the policies asks for. */
-    static int needed(List<RegionPolicy.Gates> gates) {
-        return gates.stream().mapToInt(RegionPolicy.Gates::approvals).max().orElse(0);
-    }
-
-    /** By the policies as they were chosen when the rollout was requested: tags may have changed since. Who left the rollout is not asked. */
-    private static List<RegionPolicy.Gates> gates(RegistryState state, Rollout rollout) {
-        return Rollbacks.parts(state, rollout).stream()
-                .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK)
-                .map(part -> ModelPolicies.of(state, rollout, part).gates()).toList();
-    }
-
-    /** Those for the full promotion while the rollout awaits one: whoever approved the rollout approved its steps. */
-    private static List<Rollout.Approval> given(Rollout rollout) {
-        return rollout.urgencyAwaited().map(Urgency::approvals).orElse(rollout.approvals());
-    }
-
-    private static List<String> requesters(Rollout rollout) {
-        return rollout.urgencyAwaited().map(Urgency::requesters).orElse(rollout.requesters());
-    }
-
     /** The people who have asked for what the rollout awaits, or have approved that. */
     public static Stream<String> involved(Rollout rollout) {
-        return Stream.concat(requesters(rollout).stream(), given(rollout).stream().flatMap(a -> a.people().stream()));
-    }
-
-    static boolean enough(RegistryState state, Rollout rollout) {
-        return missing(state, rollout).values().stream().allMatch(more -> more <= 0);
-    }
-
-    /** How many approvals are missing, by whose they must be. Where one region wants admins, their word counts for the others, too. */
-    private static SortedMap<Actor.Role, Integer> missing(RegistryState state, Rollout rollout) {
-        List<RegionPolicy.Gates> gates = gates(state, rollout);
-        int more = needed(gates) - given(rollout).size();
-        int admins = needed(gates.stream().filter(g -> g.approverRole() == Actor.Role.ADMIN).toList())
-                - (int) given(rollout).stream().filter(a -> a.role().isEmpty()).count();
-        var missing = new TreeMap<>(
-                Map.of(Actor.Role.ADMIN, Math.max(0, admins), Actor.Role.APPROVER, more - Math.max(0, admins)));
-        missing.values().removeIf(count -> count <= 0);
-        return missing;
-    }
-
-    /** Like {@link #missing}, for a rollout that still waits: if those who wanted more have left it, one more person lets the others begin. */
-    private static SortedMap<Actor.Role, Integer> awaited(RegistryState state, Rollout rollout) {
-        SortedMap<Actor.Role, Integer> missing = missing(state, rollout);
-        return missing.isEmpty() ? new TreeMap<>(Map.of(role(gates(state, rollout)), 1)) : missing;
-    }
-
-    private static String words(SortedMap<Actor.Role, Integer> awaited) {
-        return awaited.entrySet().stream()
-                .map(e -> e.getValue() + (e.getValue() == 1 ? " approval" : " approvals") + " by "
-                        + e.getKey().name().toLowerCase(Locale.ROOT) + "s")
-                .collect(Collectors.joining(" and "));
+        return Stream.concat(ApprovalCount.requesters(rollout).stream(),
+                ApprovalCount.given(rollout).stream().flatMap(a -> a.people().stream()));
     }
 
     /** The agreed time by which they must have come: the shortest deadline of the regions that ask for any. */
     static Optional<Long> deadline(DecisionContext context, List<RegionPolicy.Gates> gates) {
         return gates.stream().filter(g -> g.approvals() > 0).map(RegionPolicy.Gates::approvalDeadlineMillis)
                 .min(Long::compare).map(millis -> context.agreed() + millis);
-    }
-
-    /** How many approvals are missing, of whom, and how long they may take. */
-    static String waiting(RegistryState state, Rollout rollout, long agreedMillis) {
-        return "waits for " + words(awaited(state, rollout)) + " other than "
-                + String.join(", ", requesters(rollout))
-                + left(rollout, agreedMillis).map(Approvals::more).orElse("")
-                + ": althing rollout approve " + rollout.id();
-    }
-
-    private static Optional<Duration> left(Rollout rollout, long agreedMillis) {
-        return rollout.approvalDeadline().filter(_ -> rollout.urgencyAwaited().isEmpty())
-                .map(due -> Duration.ofMillis(Math.max(0, due - agreedMillis)));
-    }
-
-    private static String more(Duration left) {
-        return ", for " + (left.toHours() >= 2
-                ? left.toHours() + " h " + left.toMinutesPart() + " min"
-                : left.toMinutes() + " minutes") + " more";
     }
 
     static Outcome approve(DecisionContext context, Command.ApproveRollout command) {
@@ -131,16 +59,11 @@ public final class Approvals {
         };
     }
 
-    /** Whose word counts: an admin's where any region wants that. */
-    private static Actor.Role role(List<RegionPolicy.Gates> gates) {
-        return gates.stream().filter(g -> g.approvals() > 0).map(RegionPolicy.Gates::approverRole)
-                .filter(Actor.Role.ADMIN::equals).findFirst()
-                .orElse(Actor.Role.APPROVER);
-    }
-
     /** The roles of which a person must have one to approve the rollout now. */
     public static List<Actor.Role> wanted(RegistryState state, Rollout rollout) {
-        return Stream.concat(awaited(state, rollout).keySet().stream(), Stream.of(role(gates(state, rollout))))
+        return Stream
+                .concat(ApprovalCount.awaited(state, rollout).keySet().stream(),
+                        Stream.of(ApprovalCount.role(ApprovalCount.gates(state, rollout))))
                 .distinct().toList();
     }
 
@@ -155,17 +78,17 @@ public final class Approvals {
                                     .collect(Collectors.joining(" or ")))));
         }
         if (sameHand(context, rollout.urgencyAwaited().map(Urgency::requestedBy).orElse(rollout.requestedBy()),
-                requesters(rollout))) {
+                ApprovalCount.requesters(rollout))) {
             return Optional.of(DecisionContext.refuse(new Rejection.NotPermitted(who, "ApproveRollout",
                     "whoever requests a rollout cannot approve it, nor can anybody in their name; ask another approver")));
         }
-        return given(rollout).stream().filter(a -> sameHand(context, a.by(), a.people())).findFirst()
+        return ApprovalCount.given(rollout).stream().filter(a -> sameHand(context, a.by(), a.people())).findFirst()
                 .map(_ -> DecisionContext.notNow("approved-before",
                         String.join(", ", context.actor().people()) + " approved it already; another person must"));
     }
 
     static Rollout.Approval approval(DecisionContext context, Rollout rollout, String comment) {
-        Actor.Role strictest = role(gates(context.state(), rollout));
+        Actor.Role strictest = ApprovalCount.role(ApprovalCount.gates(context.state(), rollout));
         return new Rollout.Approval(context.actor().id(), context.actor().people(), comment, context.at().time(),
                 Optional.of(Actor.Role.APPROVER).filter(_ -> !context.actor().has(strictest)));
     }
@@ -174,13 +97,13 @@ public final class Approvals {
         var story = new PendingEvents(context);
         story.add(new Event.RolloutApproved(rollout.id(), approval(context, rollout, command.comment())));
         boolean enough = story.state().get(Table.ROLLOUTS, rollout.id().value())
-                .filter(r -> enough(story.state(), r)).isPresent();
+                .filter(r -> ApprovalCount.enough(story.state(), r)).isPresent();
         if (!enough) {
             return story.accepted();
         }
         Optional<Outcome> full = !rollout.urgent()
                 ? RolloutLimit.tooMany(context, rollout.model(),
-                        Rollbacks.parts(context.state(), rollout).stream().filter(RegionRollout::open)
+                        Rollouts.parts(context.state(), rollout).stream().filter(RegionRollout::open)
                                 .map(RegionRollout::region).toList())
                 : Optional.empty();
         return RolloutReplacement.refusal(context, rollout).or(() -> full)
@@ -230,8 +153,9 @@ public final class Approvals {
                 .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).<List<Event>>map(
                         rollout -> List.of(new Event.RolloutMoved(id, Rollout.State.ABORTED,
                                 new Cause.NotApproved(rollout.approvals().size(),
-                                        rollout.approvals().size() + awaited(context.state(), rollout).values().stream()
-                                                .mapToInt(Integer::intValue).sum()))))
+                                        rollout.approvals().size()
+                                                + ApprovalCount.awaited(context.state(), rollout).values().stream()
+                                                        .mapToInt(Integer::intValue).sum()))))
                 .orElseGet(List::of);
     }
 }

@@ -86,7 +86,7 @@ final class CandidateFiles {
         var policies = new TreeMap<Region, RegionPolicy>();
         policySet.ifPresent(e -> e.files().forEach((region, digest) -> state.get(Table.PINNED_POLICIES, digest.value())
                 .ifPresent(policy -> policies.put(region, policy))));
-        policies.keySet().retainAll(Regions.all(state));
+        policies.keySet().retainAll(Presence.all(state));
         return new Together(policies, policySet.flatMap(e -> state.get(Table.PINNED_GLOBALS, e.global().value())));
     }
 
@@ -143,8 +143,8 @@ final class CandidateFiles {
 
     /** What the step from one set to the other does wrong; what was wrong before stops nobody. */
     private List<Cause.PolicyFault> faults(Together from, Together to) {
-        List<Cause.PolicyFault> before = from.faults(Regions.all(state));
-        return to.faults(Regions.all(state)).stream().filter(fault -> !before.contains(fault)).toList();
+        List<Cause.PolicyFault> before = from.faults(Presence.all(state));
+        return to.faults(Presence.all(state)).stream().filter(fault -> !before.contains(fault)).toList();
     }
 
     /** What is now left out for another reason than the one already recorded. */
@@ -164,7 +164,7 @@ final class CandidateFiles {
         if (next.global().isEmpty()) {
             missing.add(FIRST_GLOBAL);
         }
-        regions.stream().filter(r -> !next.policies().containsKey(r) && Regions.takesPart(state, r))
+        regions.stream().filter(r -> !next.policies().containsKey(r) && Presence.takesPart(state, r))
                 .forEach(r -> missing.add(state.get(Table.REGION_POLICIES, r.value()).flatMap(RegionPolicyFile::leftOut)
                         .map(l -> r + "'s policy is left out: " + l.why()).orElse("no policy file from " + r)));
         return missing;

@@ -58,7 +58,7 @@ public final class Conversion {
         TableScan.of(state, Table.ROLLOUTS, "").gather(Gatherers.windowFixed(ROLLOUTS_AT_ONCE))
                 .forEach(page -> change(draft -> page.forEach(rollout -> addCauses(draft, rollout))));
         if (level < HEARTBEATS) {
-            change(draft -> Regions.all(draft).forEach(region -> RegionEvolution.heard(draft, region, at)));
+            change(draft -> Presence.all(draft).forEach(region -> RegionEvolution.heard(draft, region, at)));
         }
     }
 
@@ -79,7 +79,7 @@ public final class Conversion {
     private void addCauses(Draft draft, Rollout rollout) {
         StoredSentences.of(rollout).ifPresent(cause -> draft.put(Table.ROLLOUTS, rollout.id().value(),
                 rollout.in(rollout.state(), cause, rollout.revision())));
-        for (RegionRollout part : Rollbacks.parts(state, rollout)) {
+        for (RegionRollout part : Rollouts.parts(state, rollout)) {
             StoredSentences.of(rollout, part).ifPresent(
                     cause -> draft.put(Table.REGION_ROLLOUTS, Table.key(rollout.id(), part.region()),
                             part.because(cause)));

@@ -1,11 +1,11 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.CanaryShare;
+import io.althing.registry.Cause;
 import io.althing.registry.Dependency;
 import io.althing.registry.Dependents;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Sentences;
@@ -86,10 +86,9 @@ public final class Dependencies {
     }
 
     /** What the region has lost since the rollout was requested. */
-    static Optional<StepGates.Wait> wait(RegistryState state, RolloutSteps.Place place) {
+    static Optional<Cause> lacking(RegistryState state, Place place) {
         return state.get(Table.VERSIONS, Table.key(place.rollout().model(), place.rollout().version()))
-                .flatMap(version -> obstacle(state, version, List.of(place.part().region())))
-                .flatMap(why -> StepGates.wait(RULE, why + StepGates.orAbort(place)));
+                .flatMap(version -> obstacle(state, version, List.of(place.region()))).map(Cause.Text::new);
     }
 
     /** What the versions of the target need and the region does not serve, for people. */
@@ -145,13 +144,13 @@ public final class Dependencies {
         boolean failed = state
                 .get(Table.VERSIONS, component.key()).flatMap(row -> Segments.quarantineCause(state, row)).isPresent();
         return Stream
-                .concat(RolloutReplacement.beside(state, component.model()).stream(),
-                        Rollbacks.running(state, component.model()).stream())
+                .concat(Rollouts.beside(state, component.model()).stream(),
+                        Rollouts.running(state, component.model()).stream())
                 .filter(rollout -> rollout.version().equals(component.version()))
                 .findFirst().map(rollout -> {
                     List<Region> outside = without.stream()
                             .filter(region -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
-                                    .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK).isEmpty())
+                                    .filter(part -> !part.left()).isEmpty())
                             .toList();
                     return ". First wait for the end of its rollout: althing rollout watch " + rollout.id()
                             + " --until-monitored"

@@ -92,7 +92,7 @@ final class EmergencyRollback {
     }
 
     private static Reach reach(RegistryState state, Command.RollbackModel command, VersionId version) {
-        List<ServingTarget> serving = in(served(state, command.model()), command.regions()).stream()
+        List<ServingTarget> serving = Targets.in(Targets.served(state, command.model()), command.regions()).stream()
                 .filter(t -> t.names(version)).toList();
         List<Region> ahead = ahead(state, command, version, serving).stream().map(RegionRollout::region).toList();
         List<ServingTarget> back = serving.stream().filter(t -> command.to().isPresent() || ahead.contains(t.region())
@@ -103,14 +103,14 @@ final class EmergencyRollback {
         List<Rollout> own = own(state, command.model(), version);
         return new Reach(back, stuck,
                 asked(state, command, own.stream().filter(EmergencyRollback::runs), stuck)
-                        .filter(p -> p.phase() == RegionRollout.Phase.WAITING).map(RegionRollout::region).toList(),
-                asked(state, command, own.stream(), stuck).filter(p -> Rollbacks.leaving(state, command.model(), p))
+                        .filter(RegionRollout::waiting).map(RegionRollout::region).toList(),
+                asked(state, command, own.stream(), stuck).filter(p -> Rollouts.leaving(state, command.model(), p))
                         .map(RegionRollout::region).toList());
     }
 
     /** Targets of regions that the version has yet to leave, for another version than the one that the person names. */
     private static List<ServingTarget> redirected(DecisionContext context, Command.RollbackModel command, Reach reach) {
-        return served(context.state(), command.model()).stream()
+        return Targets.served(context.state(), command.model()).stream()
                 .filter(t -> command.to().isPresent())
                 .filter(t -> (reach.leaving().contains(t.region()) || late(command, t))
                         && !reach.back().contains(t))
@@ -119,7 +119,7 @@ final class EmergencyRollback {
 
     /** Whether all users of a region asked for get the named version until its target comes up. */
     private static boolean late(Command.RollbackModel command, ServingTarget target) {
-        return !in(List.of(target), command.regions()).isEmpty()
+        return !Targets.in(List.of(target), command.regions()).isEmpty()
                 && target.actual().filter(actual -> actual.weightBasisPoints() == 0)
                         .flatMap(ServingTarget.Actual::stable).filter(target.lingering()::contains)
                         .filter(version -> command.version().equals(Optional.of(version))).isPresent();
@@ -128,17 +128,9 @@ final class EmergencyRollback {
     /** The rollouts' parts in the regions asked for that can leave the version. */
     private static Stream<RegionRollout> asked(RegistryState state, Command.RollbackModel command,
             Stream<Rollout> rollouts, List<ServingTarget> stuck) {
-        return rollouts.flatMap(r -> Rollbacks.parts(state, r).stream())
+        return rollouts.flatMap(r -> Rollouts.parts(state, r).stream())
                 .filter(p -> command.regions().isEmpty() || command.regions().contains(p.region()))
                 .filter(p -> !Reach.regions(stuck).contains(p.region()));
-    }
-
-    static List<ServingTarget> served(RegistryState state, ModelName model) {
-        return state.all(Table.TARGETS, model + "/").stream().filter(t -> t.stable().isPresent()).toList();
-    }
-
-    static List<ServingTarget> in(List<ServingTarget> targets, List<Region> regions) {
-        return targets.stream().filter(t -> regions.isEmpty() || regions.contains(t.region())).toList();
     }
 
     /** Why there is nothing that the command could do. */
@@ -149,7 +141,7 @@ final class EmergencyRollback {
         }
         RegistryState state = context.state();
         ModelName model = command.model();
-        List<ServingTarget> targets = in(state.all(Table.TARGETS, model + "/"), command.regions());
+        List<ServingTarget> targets = Targets.in(state.all(Table.TARGETS, model + "/"), command.regions());
         String late = Rollbacks.notConfirmed(state, targets, version);
         String lingering = Rollbacks.lingering(state, targets, version);
         if (Unserved.formerly(state, command, version).findAny().isPresent()) {
@@ -169,7 +161,7 @@ final class EmergencyRollback {
     private static Outcome withoutWayBack(RegistryState state, Command.RollbackModel command, VersionId version,
             List<ServingTarget> stuck) {
         ModelName model = command.model();
-        List<Region> stop = stuck.size() < in(served(state, model), command.regions()).size()
+        List<Region> stop = stuck.size() < Targets.in(Targets.served(state, model), command.regions()).size()
                 ? Reach.regions(stuck)
                 : command.regions();
         String facts = (stop.isEmpty()
@@ -177,7 +169,8 @@ final class EmergencyRollback {
                 : Sentences.names(Reach.regions(stuck)) + " served no other version of ")
                 + model + " that never failed";
         String advice = ". To serve nothing: " + Sentences.stop(model, stop)
-                + Rollbacks.unconfirmed(state, in(state.all(Table.TARGETS, model + "/"), command.regions()), version)
+                + Rollbacks.unconfirmed(state, Targets.in(state.all(Table.TARGETS, model + "/"), command.regions()),
+                        version)
                 + WellServed.advice(state, model, version,
                         "althing rollback " + model + " " + version
                                 + (stop.isEmpty() ? "" : " " + TokenDecisions.option(stop)))
@@ -241,13 +234,13 @@ final class EmergencyRollback {
 
     private static List<RegionRollout> monitoring(RegistryState state, Command.RollbackModel command,
             VersionId version, List<ServingTarget> concerned, Predicate<Rollout> which) {
-        return Rollbacks.running(state, command.model())
+        return Rollouts.running(state, command.model())
                 .filter(r -> !r.version().equals(version)).filter(which)
                 .filter(r -> command.to().equals(Optional.of(r.version()))
                         || !Dependencies.continues(state, r.model(), r.version(), version))
                 .stream()
-                .flatMap(r -> Rollbacks.parts(state, r).stream())
-                .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
+                .flatMap(r -> Rollouts.parts(state, r).stream())
+                .filter(p -> p.monitoring()
                         && concerned.stream().anyMatch(t -> t.region().equals(p.region())))
                 .toList();
     }
@@ -257,7 +250,7 @@ final class EmergencyRollback {
             ServingTarget target, Optional<VersionId> goal) {
         return goal.isPresent() && !target.canary().map(CanaryShare::version).equals(goal)
                 && !monitoring(state, command, version, List.of(target),
-                        r -> !RollbackVoteDecisions.isOpen(state, r)).isEmpty();
+                        r -> !Rollouts.voting(state, r)).isEmpty();
     }
 
     private static Outcome takenBack(DecisionContext context, Command.RollbackModel command, VersionId version,
@@ -280,7 +273,7 @@ final class EmergencyRollback {
                 Optional.of(Reach.regions(reach.stuck()))
                         .filter(kept -> !kept.isEmpty())));
         List<RegionRollout> ahead = ahead(context.state(), command, version, reach.back());
-        Rollbacks.running(context.state(), model)
+        Rollouts.running(context.state(), model)
                 .ifPresent(r -> ahead.forEach(part -> story.addAll(RolloutSteps.monitored(r, part))));
         List<ServingTarget> behind = Stream.concat(reach.back().stream(), redirected(context, command, reach).stream())
                 .filter(t -> ahead.stream().noneMatch(p -> p.region().equals(t.region()))).toList();
@@ -291,16 +284,16 @@ final class EmergencyRollback {
         }).toList();
         List<Region> regions = targets.stream().filter(t -> t.canary().isEmpty()).map(Event.TargetChanged::region)
                 .toList();
-        Rollbacks.latest(context.state(), model).ifPresent(rollout -> {
+        Rollouts.latest(context.state(), model).ifPresent(rollout -> {
             if (rollout.version().equals(version)) {
                 leaveOwn(story, rollout, reach, cause);
             } else if (runs(rollout) && rollout.state() != Rollout.State.AWAITING_APPROVAL && !regions.isEmpty()) {
                 displace(story, rollout, regions, Withdrawals.becauseOf(version, rollout, cause));
             }
         });
-        Rollbacks.running(context.state(), model)
+        Rollouts.running(context.state(), model)
                 .ifPresent(r -> ahead.forEach(part -> unmonitored(story, r, part.region())));
-        RolloutReplacement.beside(context.state(), model, version)
+        Rollouts.beside(context.state(), model, version)
                 .ifPresent(rollout -> RolloutReplacement.leave(story, rollout,
                         region -> everywhere || reach.regions().contains(region)
                                 || Reach.regions(reach.stuck()).contains(region),
@@ -313,21 +306,21 @@ final class EmergencyRollback {
 
     /** Regions that wait for a monitoring which was cut short leave the rollout. */
     static void unmonitored(PendingEvents story, Rollout rollout, Region required) {
-        Rollbacks.parts(story.state(), rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
+        Rollouts.parts(story.state(), rollout).stream().filter(RegionRollout::waiting)
                 .filter(p -> ModelPolicies.of(story.state(), rollout, p).gates().requiresMonitored().contains(required))
                 .forEach(p -> story.add(Withdrawals.left(p, new Cause.AwaitedMonitoringEnded(required))));
     }
 
     /** Regions asked for that were told to leave the version before, and have not confirmed it. */
     private static Stream<Region> lingering(DecisionContext context, Command.RollbackModel command, VersionId version) {
-        return in(context.state().all(Table.TARGETS, command.model() + "/"), command.regions()).stream()
-                .filter(t -> Regions.lingering(context.state(), t).contains(version))
+        return Targets.in(context.state().all(Table.TARGETS, command.model() + "/"), command.regions()).stream()
+                .filter(t -> Targets.lingering(context.state(), t).contains(version))
                 .map(ServingTarget::region);
     }
 
     /** The rollouts that brought the version, or would bring it next. */
     private static List<Rollout> own(RegistryState state, ModelName model, VersionId version) {
-        return Stream.of(Rollbacks.latest(state, model), RolloutReplacement.beside(state, model))
+        return Stream.of(Rollouts.latest(state, model), Rollouts.beside(state, model))
                 .flatMap(Optional::stream)
                 .filter(r -> r.version().equals(version)).toList();
     }
@@ -345,8 +338,8 @@ final class EmergencyRollback {
             leave(story, rollout, reach.regions(), Reach.regions(reach.back()), cause);
         }
         List<Region> stuck = Reach.regions(reach.stuck());
-        List<Region> left = Rollbacks.parts(story.state(), rollout).stream()
-                .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).map(RegionRollout::region).toList();
+        List<Region> left = Rollouts.parts(story.state(), rollout).stream()
+                .filter(p -> !p.left()).map(RegionRollout::region).toList();
         List<Region> keep = left.stream().filter(stuck::contains).toList();
         boolean last = keep.equals(left);
         if (!runs(rollout) || keep.isEmpty()) {
@@ -364,7 +357,7 @@ final class EmergencyRollback {
 
     /** The regions leave the rollout because another version is taken back. That decides nothing about this one, so a vote on it goes on. */
     static void displace(PendingEvents story, Rollout rollout, List<Region> regions, Cause cause) {
-        if (RollbackVoteDecisions.isOpen(story.state(), rollout)) {
+        if (Rollouts.voting(story.state(), rollout)) {
             takeOut(story, rollout, regions, List.of(), cause);
         } else {
             leave(story, rollout, regions, List.of(), cause);
@@ -373,9 +366,9 @@ final class EmergencyRollback {
 
     private static void takeOut(PendingEvents story, Rollout rollout, List<Region> regions, List<Region> harmed,
             Cause cause) {
-        for (RegionRollout part : Rollbacks.parts(story.state(), rollout)) {
+        for (RegionRollout part : Rollouts.parts(story.state(), rollout)) {
             boolean leaves = regions.isEmpty() || regions.contains(part.region());
-            if (leaves && part.phase() != RegionRollout.Phase.ROLLED_BACK) {
+            if (leaves && !part.left()) {
                 story.add(new Event.RegionRolledBack(rollout.id(), part.region(), harmed.contains(part.region()),
                         false,
                         part.lastCheck(), cause));
@@ -386,7 +379,7 @@ final class EmergencyRollback {
     /** The regions, or all, leave the rollout, which goes on in the others; without any others it ends. */
     static void leave(PendingEvents story, Rollout rollout, List<Region> regions, List<Region> harmed, Cause cause) {
         takeOut(story, rollout, regions, harmed, cause);
-        if (Withdrawals.allLeft(story.state(), rollout)) {
+        if (Rollouts.allLeft(story.state(), rollout)) {
             Rollbacks.closeRollbackVote(story.state(), rollout, cause).ifPresent(story::add);
             story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ROLLING_BACK, cause));
         }

@@ -185,7 +185,7 @@ final class Evolution {
         long former = Silence.limit(draft);
         PolicyEvolution.committed(draft, event, at);
         if (Silence.limit(draft) < former) {
-            Regions.all(draft).forEach(region -> RegionEvolution.countsAnew(draft, region));
+            Presence.all(draft).forEach(region -> RegionEvolution.countsAnew(draft, region));
         }
     }
 

@@ -61,12 +61,12 @@ final class FeatureSets {
     }
 
     private static List<Region> regions(DecisionContext context, CommandScope.InRegions command) {
-        return Regions.all(context.state()).stream()
+        return Presence.all(context.state()).stream()
                 .filter(region -> command.regions().isEmpty() || command.regions().contains(region)).toList();
     }
 
     private static Optional<Outcome> unknownRegion(DecisionContext context, CommandScope.InRegions command) {
-        return command.regions().stream().filter(region -> !Regions.all(context.state()).contains(region)).findFirst()
+        return command.regions().stream().filter(region -> !Presence.all(context.state()).contains(region)).findFirst()
                 .map(region -> DecisionContext.noSuch("region", region));
     }
 

@@ -21,17 +21,17 @@ final class Findings {
     private Findings() {}
 
     static Outcome report(DecisionContext context, Command.ReportFinding command) {
-        Optional<RolloutSteps.Place> found = RolloutSteps.place(context.state(), command.rollout(), command.region());
+        Optional<Place> found = Place.of(context.state(), command.rollout(), command.region());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
         }
         if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "finding");
         }
-        RolloutSteps.Place place = found.get();
+        Place place = found.get();
         boolean beforehand = command.finding() == Finding.VALID || command.finding() == Finding.INVALID;
         boolean timely = beforehand
-                ? place.part().phase() == RegionRollout.Phase.WAITING && !place.part().validated()
+                ? place.part().waiting() && !place.part().validated()
                         && place.rollout().state() == Rollout.State.RUNNING
                 : place.part().compares() && place.rollout().state().analysed();
         boolean again = command.finding() == Finding.INCONCLUSIVE && asksAgain(place)
@@ -48,22 +48,22 @@ final class Findings {
     }
 
     /** A report that was on its way when the step began is of the step before. An agent times a monitoring by its own clock, also in a pause. */
-    private static boolean ofThisStep(DecisionContext context, RolloutSteps.Place place) {
+    private static boolean ofThisStep(DecisionContext context, Place place) {
         RegionRollout part = place.part();
         return context.agreed() - part.stepSince() >= untilQuestion(place) / 2
-                || (part.phase() == RegionRollout.Phase.MONITORING
+                || (part.monitoring()
                         && context.state().get(Table.TARGETS, Table.key(place.rollout().model(), part.region()))
                                 .filter(ServingTarget::confirmed).isPresent());
     }
 
     /** Milliseconds after which a step that is held up asks. A monitoring does so at its end. */
-    private static long untilQuestion(RolloutSteps.Place place) {
-        return place.policy().monitoring().filter(m -> place.part().phase() == RegionRollout.Phase.MONITORING)
+    private static long untilQuestion(Place place) {
+        return place.policy().monitoring().filter(m -> place.part().monitoring())
                 .map(RegionPolicy.Monitoring::durationMillis).orElse(place.policy().analysis().maxDurationMillis());
     }
 
     /** Whether a person was asked at an earlier step, and is asked again if this one is held up. */
-    static boolean asksAgain(RolloutSteps.Place place) {
+    static boolean asksAgain(Place place) {
         RegionRollout part = place.part();
         return part.findings().contains(Finding.INCONCLUSIVE)
                 && place.policy().analysis().onInconclusive() == RegionPolicy.OnInconclusive.PAUSE
@@ -72,7 +72,7 @@ final class Findings {
                 && part.passed() < part.step();
     }
 
-    private static Outcome taken(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command) {
+    private static Outcome taken(DecisionContext context, Place place, Command.ReportFinding command) {
         var what = new Cause.Found(command.region(), command.finding(), command.basis());
         RegionPolicy.Analysis analysis = place.policy().analysis();
         return switch (command.finding()) {
@@ -94,7 +94,7 @@ final class Findings {
     }
 
     /** A setback outdates the step's pass, and a question that a person may yet answer with a waiver. */
-    private static Outcome setback(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome setback(DecisionContext context, Place place, Command.ReportFinding command,
             Cause what) {
         boolean asked = waivable(context, place);
         if (asked && place.rollout().state() == Rollout.State.PAUSED
@@ -115,10 +115,10 @@ final class Findings {
     }
 
     /** A region that served the version to everybody before the rollout only leaves the rollout. */
-    private static Outcome invalid(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome invalid(DecisionContext context, Place place, Command.ReportFinding command,
             Cause cause) {
         RegionRollout part = place.part();
-        if (!part.previous().equals(Optional.of(place.rollout().version()))) {
+        if (!part.had(place.rollout().version())) {
             return leaves(context, place, command, cause);
         }
         PendingEvents story = found(context, command, Event.FindingEffect.NONE);
@@ -126,14 +126,14 @@ final class Findings {
         return story.accepted();
     }
 
-    private static Outcome leaves(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome leaves(DecisionContext context, Place place, Command.ReportFinding command,
             Cause cause) {
         PendingEvents story = found(context, command, Event.FindingEffect.NONE);
         story.addAll(Withdrawals.withdraw(story.state(), place.rollout(), place.part(), cause));
         return story.accepted();
     }
 
-    private static Outcome inconclusive(DecisionContext context, RolloutSteps.Place place,
+    private static Outcome inconclusive(DecisionContext context, Place place,
             Command.ReportFinding command, RegionPolicy.OnInconclusive then, Cause what) {
         return switch (then) {
             case EXTEND -> found(context, command, Event.FindingEffect.NONE).accepted();
@@ -143,7 +143,7 @@ final class Findings {
         };
     }
 
-    private static Outcome ask(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome ask(DecisionContext context, Place place, Command.ReportFinding command,
             Cause what) {
         if (InconclusiveDecisions.measuring(context.state(), place, context.at().time())) {
             return DecisionContext.notNow("reported",
@@ -155,7 +155,7 @@ final class Findings {
                 what.and(new Cause.MeasureOn(place.rollout().id(), waived)));
     }
 
-    private static Outcome reaction(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome reaction(DecisionContext context, Place place, Command.ReportFinding command,
             RegionPolicy.Reaction reaction, Cause what) {
         return switch (reaction) {
             case NOTIFY -> found(context, command, Event.FindingEffect.NONE).accepted();
@@ -169,13 +169,13 @@ final class Findings {
     }
 
     /** Whether the region could take its next step as soon as the rollout goes on, before it could ask. */
-    private static boolean postponed(DecisionContext context, RolloutSteps.Place place) {
+    private static boolean postponed(DecisionContext context, Place place) {
         return place.rollout().state() == Rollout.State.PAUSED
                 && (place.part().stepPassed()
                         || waivable(context, place));
     }
 
-    private static boolean waivable(DecisionContext context, RolloutSteps.Place place) {
+    private static boolean waivable(DecisionContext context, Place place) {
         return place.part().phase() == RegionRollout.Phase.CANARY
                 && InconclusiveDecisions.current(context.state(), place, context.at().time()).isPresent();
     }
@@ -191,7 +191,7 @@ final class Findings {
      * Asks a person by stopping the rollout. One that is stopped for another reason would go on with a word that was no answer to this, so the
      * region has to ask again afterwards.
      */
-    private static Outcome pause(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command,
+    private static Outcome pause(DecisionContext context, Place place, Command.ReportFinding command,
             Event.FindingEffect effect, Cause cause) {
         Rollout rollout = place.rollout();
         if (rollout.state() == Rollout.State.PAUSED) {
@@ -207,10 +207,10 @@ final class Findings {
     }
 
     /** Every region votes by its own checks; none has rolled back yet. */
-    private static Outcome vote(DecisionContext context, RolloutSteps.Place place, Command.ReportFinding command) {
+    private static Outcome vote(DecisionContext context, Place place, Command.ReportFinding command) {
         PendingEvents story = found(context, command, Event.FindingEffect.NONE);
         Rollout rollout = place.rollout();
-        if (!RollbackVoteDecisions.isOpen(context.state(), rollout)) {
+        if (!Rollouts.voting(context.state(), rollout)) {
             List<Region> voters = RollbackVoteDecisions.voters(context, rollout);
             GlobalPolicy.RollbackVoteRules rules = Policies.global(context.state(), rollout.policySet()).rollbackVote();
             story.add(new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), context.at().index()), rollout.id(),

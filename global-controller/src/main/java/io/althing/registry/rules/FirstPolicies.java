@@ -17,7 +17,7 @@ public final class FirstPolicies {
         if (state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active() > 0) {
             return Optional.empty();
         }
-        List<Region> present = Regions.all(state).stream().filter(region -> Regions.present(state, region)).toList();
+        List<Region> present = Presence.all(state).stream().filter(region -> Presence.present(state, region)).toList();
         List<String> missing = new CandidateFiles(state, present).missing();
         return Optional.of(new Rejection.NotNow("no-policy",
                 "no rollout begins before the regions have agreed on their first policies"

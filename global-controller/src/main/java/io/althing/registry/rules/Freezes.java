@@ -7,6 +7,7 @@ import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.Sentences;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.FreezeRollouts;
@@ -72,7 +73,7 @@ final class Freezes {
             return Optional.of(DecisionContext.notNow("too-many-freezes",
                     "there are " + active + " freezes; lift one, and name several models in one freeze"));
         }
-        List<Region> regions = Regions.all(context.state());
+        List<Region> regions = Presence.all(context.state());
         return command.regions().stream().filter(region -> !regions.contains(region)).findFirst()
                 .map(region -> DecisionContext.unknownName("regions", region,
                         "there is no region '" + region + "'; this cluster has " + Sentences.names(regions)))
@@ -158,62 +159,38 @@ final class Freezes {
 
     /** The freeze that ends last among those that keep the region from giving the version to more users. */
     static Optional<Freeze> holding(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
-        boolean moves = part.compares() || (part.open() && !part.previous().equals(Optional.of(rollout.version())));
-        return moves ? longest(state, rollout, part, at) : Optional.empty();
-    }
-
-    private static Optional<Freeze> longest(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
-        return all(state, rollout, part, at).max(Comparator.comparing(Freeze::until));
+        boolean moves = part.compares() || (part.open() && !part.had(rollout.version()));
+        return moves ? all(state, rollout, part, at).max(Comparator.comparing(Freeze::until)) : Optional.empty();
     }
 
     private static Stream<Freeze> all(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
         return Freeze.active(state, at).stream().filter(freeze -> freeze.holds(state, rollout.model(), part.region()));
     }
 
-    static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout, RegionRollout part, Instant at) {
-        return holding(state, rollout, part, at)
-                .map(freeze -> new StepGates.Wait(StepGates.FROZEN, words(state, rollout, part, freeze, at)));
+    static Optional<Wait> wait(RegistryState state, Place place, Instant at) {
+        return holding(state, place.rollout(), place.part(), at).flatMap(_ -> over(state, place, at));
     }
 
-    /** Another wait, with the freeze that follows it or that lets it last. For people only. */
-    static Optional<StepGates.Wait> beside(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait,
-            Instant at) {
-        Rollout rollout = place.rollout();
-        RegionRollout part = place.part();
-        if (wait.rule().equals("unconfirmed") && part.full()) {
-            return longest(state, rollout, part, at).flatMap(freeze -> Silence.warning(state, part.region())
-                    .map(silent -> new StepGates.Wait(wait.rule(), words(state, rollout, part, freeze, at) + ". "
-                            + (part.compares() ? "" : silent + ". ") + wait.detail())));
-        }
-        if (rollout.state() == Rollout.State.PAUSED || rollout.state() == Rollout.State.AWAITING_APPROVAL) {
-            return wait(state, rollout, part, at)
-                    .map(frozen -> new StepGates.Wait(wait.rule(), frozen.detail() + "; also, " + wait.detail()));
-        }
-        return wait(state, rollout, part, at).filter(frozen -> wait.rule().equals("validation"))
-                .map(frozen -> new StepGates.Wait(frozen.rule(), frozen.detail() + ". " + wait.detail()));
+    /** The same even where the region has no users left to move. */
+    static Optional<Wait> over(RegistryState state, Place place, Instant at) {
+        List<Freeze> all = all(state, place.rollout(), place.part(), at).toList();
+        return all.stream().max(Comparator.comparing(Freeze::until)).map(last -> new Wait.Frozen(place.at(), last.id(),
+                last.until(), last.by(), DecisionContext.brief(last.reason(), LONGEST_REASON), all.size()));
     }
 
-    private static String words(RegistryState state, Rollout rollout, RegionRollout part, Freeze freeze, Instant at) {
-        long others = all(state, rollout, part, at).count() - 1;
-        return part.region()
-                + " is frozen until " + freeze.until() + " by " + freeze.by() + " ("
-                + DecisionContext.brief(freeze.reason(), LONGEST_REASON)
-                + (others == 0 ? ")" : "), the longest of " + (others + 1) + " freezes that hold it")
-                + "; to lift that for this model: althing unfreeze "
-                + freeze.id() + " --models " + rollout.model();
+    /** The wait of the first of the rollout's regions that a freeze holds up. */
+    static Optional<Wait> wait(RegistryState state, Rollout rollout, Instant at) {
+        return Rollouts.parts(state, rollout).stream()
+                .flatMap(part -> wait(state, Place.of(state, rollout, part), at).stream()).findFirst();
     }
 
     /** Why the model's next rollout may not begin: it would end a monitoring, and so move the users of its holdback. */
     static Optional<Outcome> monitoring(DecisionContext context, ModelName model) {
-        return Rollbacks.running(context.state(), model).filter(r -> r.state() == Rollout.State.MONITORING).stream()
-                .flatMap(former -> Rollbacks.parts(context.state(), former).stream()
-                        .filter(part -> part.phase() == RegionRollout.Phase.MONITORING)
-                        .flatMap(part -> wait(context.state(), former, part, context.at().time()).stream())
+        return Rollouts.running(context.state(), model).filter(r -> r.state() == Rollout.State.MONITORING)
+                .flatMap(former -> wait(context.state(), former, context.at().time())
                         .map(wait -> DecisionContext.notNow(wait.rule(), "this rollout would end the monitoring of "
-                                + former.version() + ", but " + wait.detail()
-                                + ". If " + former.version()
-                                + " should not become the stable version, first: althing rollout abort "
-                                + former.id() + " --reason TEXT")))
-                .findFirst();
+                                + former.version() + ", but " + wait.detail() + ". If " + former.version()
+                                + " should not become the stable version, first: althing rollout abort " + former.id()
+                                + " --reason TEXT")));
     }
 }

@@ -77,7 +77,8 @@ public final class GovernedAlias {
     /** It stays while a region that takes part in rollouts has its version as the stable one. Then it takes that of most such regions. */
     private static Optional<Event> move(RegistryState state, ModelName model, AliasName alias) {
         List<VersionId> stable = state.all(Table.TARGETS, model + "/").stream()
-                .filter(target -> Regions.present(state, target.region()) && Regions.takesPart(state, target.region()))
+                .filter(target -> Presence.present(state, target.region())
+                        && Presence.takesPart(state, target.region()))
                 .flatMap(target -> target.stable().stream())
                 .filter(version -> state.get(Table.VERSIONS, Table.key(model, version))
                         .filter(row -> row.quarantineCause().isEmpty()).isPresent())

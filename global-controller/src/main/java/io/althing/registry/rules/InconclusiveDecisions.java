@@ -21,41 +21,22 @@ public final class InconclusiveDecisions {
     private InconclusiveDecisions() {}
 
     /** Whether the region has been told to go on measuring, and its time for that is not over. It does not end in a freeze. */
-    static boolean measuring(RegistryState state, RolloutSteps.Place place, Instant at) {
+    static boolean measuring(RegistryState state, Place place, Instant at) {
         return extendedUntil(state, place, at).isPresent();
     }
 
-    static Optional<Long> extendedUntil(RegistryState state, RolloutSteps.Place place, Instant at) {
+    static Optional<Long> extendedUntil(RegistryState state, Place place, Instant at) {
         return of(state, place.part()).flatMap(Question::measuresUntil).filter(until -> Silence.now(state) < until
                 || Freezes.holding(state, place.rollout(), place.part(), at).isPresent());
     }
 
     /** Whether the region has asked in its monitoring, and so has a version that fails. Only its own report or a person's word ends that one. */
     static boolean inMonitoring(RegistryState state, RegionRollout part) {
-        return part.phase() == RegionRollout.Phase.MONITORING && of(state, part).isPresent();
-    }
-
-    /** What a resumed monitoring waits for, before whatever else holds it up. */
-    static Optional<StepGates.Wait> failing(RegistryState state, RolloutSteps.Place place, StepGates.Wait other) {
-        boolean frozen = other.rule().equals(StepGates.FROZEN);
-        if (!inMonitoring(state, place.part()) || !(frozen || other.rule().equals("monitoring"))) {
-            return Optional.empty();
-        }
-        String left = of(state, place.part()).flatMap(Question::measuresUntil).map(until -> until - Silence.now(state))
-                .filter(millis -> millis > 0 && !frozen)
-                .map(millis -> ", for " + Math.ceilDiv(millis, 1000)
-                        + " s more before it asks again; to keep it then all the same: althing rollout resume "
-                        + place.rollout().id() + " --without-evidence --reason TEXT")
-                .orElse("");
-        return StepGates.wait(StepGates.FAILING, place.part().region() + " has seen " + place.rollout().version()
-                + " fail, and waits until it answers" + left
-                + (!frozen && StepGates.stableFault(state, place).isEmpty()
-                        ? StepGates.orAbort(place)
-                        : ". " + other.detail()));
+        return part.monitoring() && of(state, part).isPresent();
     }
 
     /** An answer to a step's question lasts into later steps, but not into the monitoring. */
-    private static Optional<Question> of(RegistryState state, RegionRollout part) {
+    static Optional<Question> of(RegistryState state, RegionRollout part) {
         return part.compares()
                 ? state.get(Table.QUESTIONS, Table.key(part.rollout(), part.region())).filter(
                         question -> part.phase() == RegionRollout.Phase.CANARY || question.step() == part.step())
@@ -63,9 +44,9 @@ public final class InconclusiveDecisions {
     }
 
     /** The regions that wait for an answer, or have time left from an earlier one. */
-    private static Stream<RolloutSteps.Place> undecided(RegistryState state, Rollout rollout, Instant at) {
-        return Rollbacks.parts(state, rollout).stream()
-                .map(part -> new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)))
+    private static Stream<Place> undecided(RegistryState state, Rollout rollout, Instant at) {
+        return Rollouts.parts(state, rollout).stream()
+                .map(part -> Place.of(state, rollout, part))
                 .filter(place -> asks(state, place.part())
                         || (measuring(state, place, at) && !settled(state, place.part())));
     }
@@ -75,7 +56,7 @@ public final class InconclusiveDecisions {
     }
 
     /** The finding that a person may answer with a waiver. */
-    static Optional<Finding> current(RegistryState state, RolloutSteps.Place place, Instant at) {
+    static Optional<Finding> current(RegistryState state, Place place, Instant at) {
         return of(state, place.part()).map(Question::finding)
                 .filter(finding -> finding != Finding.SETBACK
                         && (asks(state, place.part()) || measuring(state, place, at)));
@@ -85,19 +66,19 @@ public final class InconclusiveDecisions {
     static List<Event> measureOn(DecisionContext context, Rollout rollout) {
         return undecided(context.state(), rollout, context.at().time())
                 .<Event>map(place -> new Event.AnalysisExtended(rollout.id(),
-                        place.part().region(), context.agreed() + place.policy().analysis().maxDurationMillis()))
+                        place.region(), context.agreed() + place.policy().analysis().maxDurationMillis()))
                 .toList();
     }
 
     /** The regions that would go on without evidence. */
     public static List<Region> waivable(RegistryState state, Rollout rollout, Instant at) {
         return addressed(state, rollout, at).stream().filter(place -> current(state, place, at).isPresent())
-                .map(place -> place.part().region()).toList();
+                .map(place -> place.region()).toList();
     }
 
     /** The regions that may take their remaining steps or end their monitoring without a result, by an earlier waiver or by their policy. */
     public static List<Region> waived(RegistryState state, Rollout rollout) {
-        return Rollbacks.parts(state, rollout).stream()
+        return Rollouts.parts(state, rollout).stream()
                 .filter(part -> rollout.state().analysed()
                         && (part.phase() == RegionRollout.Phase.CANARY
                                 || (part.compares() && part.passed() >= part.step()))
@@ -112,19 +93,10 @@ public final class InconclusiveDecisions {
                         || analysis.onNoData() == RegionPolicy.OnNoData.INCONCLUSIVE);
     }
 
-    /** Whoever ends a pause or a freeze may not know of a waiver that was given before. */
-    static Optional<String> waiver(RegistryState state, RolloutSteps.Place place) {
-        return Optional.of(place.part().region()).filter(waived(state, place.rollout())::contains).map(region -> region
-                + (place.part().full()
-                        ? " may end its monitoring and keep the version"
-                        : " may take its remaining steps")
-                + " without evidence");
-    }
-
     /** An answer to one region's question is not meant for another that is still measuring. */
-    private static List<RolloutSteps.Place> addressed(RegistryState state, Rollout rollout, Instant at) {
-        List<RolloutSteps.Place> places = undecided(state, rollout, at).toList();
-        List<RolloutSteps.Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
+    private static List<Place> addressed(RegistryState state, Rollout rollout, Instant at) {
+        List<Place> places = undecided(state, rollout, at).toList();
+        List<Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
         return asking.isEmpty()
                 && RolloutSteps.pausedByPersonAlone(rollout)
                         ? places.stream()
@@ -139,7 +111,7 @@ public final class InconclusiveDecisions {
     }
 
     /** Whether the region has had its result since it asked, and has taken a step on it. */
-    private static boolean proven(RegistryState state, RolloutSteps.Place place) {
+    private static boolean proven(RegistryState state, Place place) {
         RegionRollout part = place.part();
         return !part.excused()
                 && (part.promotable() || (part.lastCheck() > 0 && !place.needsProof()))
@@ -157,8 +129,8 @@ public final class InconclusiveDecisions {
         Instant at = context.at().time();
         return addressed(context.state(), rollout, at).stream()
                 .<Event>map(place -> current(context.state(), place, at).isPresent()
-                        ? new Event.EvidenceWaived(rollout.id(), place.part().region())
-                        : new Event.AnalysisExtended(rollout.id(), place.part().region(), context.agreed()))
+                        ? new Event.EvidenceWaived(rollout.id(), place.region())
+                        : new Event.AnalysisExtended(rollout.id(), place.region(), context.agreed()))
                 .toList();
     }
 
@@ -190,14 +162,5 @@ public final class InconclusiveDecisions {
                 event.region(),
                 p -> p.found(question.finding(), at.index()).passed(p.step(), true, p.lastCheck(), at.index())));
         draft.delete(Table.QUESTIONS, key);
-    }
-
-    /** A question has the words of one agent, and its answer holds for all agents of the region. */
-    static Optional<String> otherAgents(RegistryState state, RolloutSteps.Place place) {
-        List<String> agents = AgentLeases.doubting(state, place.part().region(), place.rollout().id());
-        return agents.isEmpty() || place.rollout().state() != Rollout.State.PAUSED || !asks(state, place.part())
-                ? Optional.empty()
-                : Optional.of("Before you answer, read the analysis of agent " + String.join(" and ", agents)
-                        + ": the question has only one agent's view");
     }
 }

@@ -8,7 +8,6 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.values.Region;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What a person is advised who aborts a rollout that has ended, while regions serve its version. */
@@ -19,8 +18,8 @@ final class LateAbort {
         RegistryState state = context.state();
         List<Region> serving = state.all(Table.TARGETS, rollout.model() + "/").stream()
                 .filter(target -> target.names(rollout.version())).map(ServingTarget::region).toList();
-        List<Region> own = Rollbacks.parts(state, rollout).stream()
-                .filter(part -> part.full() && !part.previous().equals(Optional.of(rollout.version())))
+        List<Region> own = Rollouts.parts(state, rollout).stream()
+                .filter(part -> part.full() && !part.had(rollout.version()))
                 .map(RegionRollout::region).filter(serving::contains).toList();
         List<Region> others = serving.stream().filter(region -> !own.contains(region)).toList();
         List<Region> stuck = EmergencyRollback.stuck(state, rollout.model(), rollout.version());

@@ -25,9 +25,9 @@ final class LateVerdict {
      * The region's target, if all users there are to get the version of the rollout. A region that left the rollout may have kept the version for
      * want of another, or have been sent to it by another rollback; then only a verdict counts that the registry has not heard.
      */
-    static Optional<ServingTarget> target(DecisionContext context, RolloutSteps.Place place, long check) {
+    static Optional<ServingTarget> target(DecisionContext context, Place place, long check) {
         Rollout rollout = place.rollout();
-        return context.state().get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
+        return context.state().get(Table.TARGETS, Table.key(rollout.model(), place.region()))
                 .filter(t -> (!rollout.state().analysed() && (place.part().full()
                         || (!place.part().open() && check > place.part().lastCheck())))
                         || unheard(place.part(), check))
@@ -36,31 +36,21 @@ final class LateVerdict {
 
     /** Agents of one region count their checks apart, so a low number alone does not show that a verdict was heard. */
     private static boolean unheard(RegionRollout part, long check) {
-        return part.phase() == RegionRollout.Phase.ROLLED_BACK && part.step() >= 0
-                && (check > part.lastCheck() || !heard(part));
+        return part.left() && part.begun()
+                && (check > part.lastCheck() || !Rollouts.foundHarm(part));
     }
 
-    /** Whether the region left the rollout by its own verdict. */
-    static boolean heard(RegionRollout part) {
-        return switch (part.cause().main()) {
-            case Cause.AnalysisFailed _ -> true;
-            case Cause.LateHarm harm -> harm.region().equals(part.region());
-            case Cause.UndecidedHarm harm -> harm.region().equals(part.region());
-            default -> false;
-        };
-    }
-
-    static Outcome taken(DecisionContext context, Command.OpenRollbackVote command, RolloutSteps.Place place,
+    static Outcome taken(DecisionContext context, Command.OpenRollbackVote command, Place place,
             ServingTarget target) {
         var story = new PendingEvents(context);
         taken(story, context, place, target, command.evidence().check(), command.basis());
         return story.accepted();
     }
 
-    static void taken(PendingEvents story, DecisionContext context, RolloutSteps.Place place, ServingTarget target,
+    static void taken(PendingEvents story, DecisionContext context, Place place, ServingTarget target,
             long check, String basis) {
         Rollout rollout = place.rollout();
-        Region region = place.part().region();
+        Region region = place.region();
         ModelName model = rollout.model();
         VersionId version = rollout.version();
         Optional<VersionId> goal = RollbackTarget.orCanary(context.state(), target, version);
@@ -70,7 +60,7 @@ final class LateVerdict {
         story.add(new Event.VersionQuarantined(model, version, cause));
         RolloutReplacement.condemned(story, model, version, cause);
         story.add(new Event.RegionRolledBack(rollout.id(), region, false, false, check, cause));
-        Optional<Rollout> next = Rollbacks.running(story.state(), model).filter(r -> !r.id().equals(rollout.id()))
+        Optional<Rollout> next = Rollouts.running(story.state(), model).filter(r -> !r.id().equals(rollout.id()))
                 .filter(r -> r.state() != Rollout.State.AWAITING_APPROVAL);
         boolean continued = next.filter(r -> !r.version().equals(version)
                 && Dependencies.continues(context.state(), model, r.version(), version)).isPresent();
@@ -95,7 +85,7 @@ final class LateVerdict {
         if (rollout.state().analysed()) {
             pause(story, rollout, cause);
         } else {
-            Rollbacks.running(story.state(), rollout.model()).ifPresent(r -> next(story, r, rollout.version(), cause));
+            Rollouts.running(story.state(), rollout.model()).ifPresent(r -> next(story, r, rollout.version(), cause));
         }
     }
 

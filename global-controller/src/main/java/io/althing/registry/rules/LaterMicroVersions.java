@@ -21,7 +21,7 @@ final class LaterMicroVersions {
     static void end(PendingEvents story, DecisionContext before, Command.RollbackModel command, VersionId version,
             Cause cause) {
         ModelName model = command.model();
-        if (EmergencyRollback.in(EmergencyRollback.served(before.state(), model), command.regions())
+        if (Targets.in(Targets.served(before.state(), model), command.regions())
                 .stream().noneMatch(target -> target.names(version))) {
             return;
         }
@@ -29,26 +29,26 @@ final class LaterMicroVersions {
                 && !command.to().equals(Optional.of(rollout.version()))
                 && Dependencies.continues(before.state(), model, rollout.version(), version);
         Predicate<Region> asked = region -> command.regions().isEmpty() || command.regions().contains(region);
-        RolloutReplacement.beside(story.state(), model).filter(continues)
+        Rollouts.beside(story.state(), model).filter(continues)
                 .ifPresent(rollout -> RolloutReplacement.leave(story, rollout, asked,
                         Withdrawals.becauseOf(version, rollout, cause)));
         // where the version stays for want of another, the canary's users would go to it
         Predicate<Region> rid = region -> story.state().get(Table.TARGETS, Table.key(model, region))
                 .filter(target -> target.names(version)).isEmpty();
-        Rollbacks.latest(story.state(), model).filter(continues)
+        Rollouts.latest(story.state(), model).filter(continues)
                 .ifPresent(rollout -> leave(story, rollout, asked.and(rid),
                         Withdrawals.becauseOf(version, rollout, cause)));
     }
 
     private static void leave(PendingEvents story, Rollout rollout, Predicate<Region> asked, Cause cause) {
-        List<Region> regions = Rollbacks.parts(story.state(), rollout).stream()
-                .filter(part -> part.open() || part.phase() == RegionRollout.Phase.MONITORING)
+        List<Region> regions = Rollouts.parts(story.state(), rollout).stream()
+                .filter(part -> part.open() || part.monitoring())
                 .map(RegionRollout::region).filter(asked).toList();
         if (regions.isEmpty()) {
             return;
         }
         EmergencyRollback.displace(story, rollout, regions, cause);
-        EmergencyRollback.in(EmergencyRollback.served(story.state(), rollout.model()), regions).stream()
+        Targets.in(Targets.served(story.state(), rollout.model()), regions).stream()
                 .filter(target -> target.canary().filter(canary -> canary.rollout().equals(rollout.id())).isPresent())
                 .forEach(target -> story.add(new Event.TargetChanged(rollout.model(), target.region(), target.stable(),
                         Optional.empty(), cause)));

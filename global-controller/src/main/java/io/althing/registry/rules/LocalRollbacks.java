@@ -38,8 +38,8 @@ final class LocalRollbacks {
                     + region + " is in the log already");
         }
         // a registry that was restored from a backup may not know the rollout
-        Optional<RolloutSteps.Place> place = RolloutSteps.place(context.state(), rollback.rollout(), region);
-        List<Region> promoted = place.stream().flatMap(p -> Rollbacks.parts(context.state(), p.rollout()).stream())
+        Optional<Place> place = Place.of(context.state(), rollback.rollout(), region);
+        List<Region> promoted = place.stream().flatMap(p -> Rollouts.parts(context.state(), p.rollout()).stream())
                 .filter(RegionRollout::full).map(RegionRollout::region).toList();
         var story = new PendingEvents(context);
         story.add(new Event.LocalRollbackReported(rollback.rollout(), region, rollback, promoted, command.signature()));
@@ -49,7 +49,7 @@ final class LocalRollbacks {
     }
 
     /** An agent sends no verdict if the region's target came back to the version only after it had looked, so the report stands for one. */
-    private static void counted(PendingEvents story, DecisionContext context, RolloutSteps.Place place,
+    private static void counted(PendingEvents story, DecisionContext context, Place place,
             LocalRollback rollback) {
         long check = place.part().lastCheck();
         Optional<ServingTarget> back = LateVerdict.target(context, place, check);
@@ -57,35 +57,35 @@ final class LocalRollbacks {
             LateVerdict.taken(story, context, place, back.get(), check, rollback.why());
         } else if (left(context.state(), place)) {
             LateVerdict.afterLeaving(story, place.rollout(),
-                    new Cause.LateHarm(place.part().region(), Cause.Lateness.ONLY_IN_JOURNAL, rollback.why()));
+                    new Cause.LateHarm(place.region(), Cause.Lateness.ONLY_IN_JOURNAL, rollback.why()));
         }
     }
 
     /** Rollouts that were over before such reports existed are left alone: journals reach back years. */
-    private static boolean recent(RegistryState state, RolloutSteps.Place place) {
+    private static boolean recent(RegistryState state, Place place) {
         return state.get(Table.FEATURE_LEVEL, Table.ONLY).filter(level -> level.index() < place.part().revision())
                 .isPresent();
     }
 
-    private static boolean unheard(RegistryState state, RolloutSteps.Place place, LocalRollback rollback) {
-        return !known(state, place, rollback) && place.part().step() >= 0 && recent(state, place)
+    private static boolean unheard(RegistryState state, Place place, LocalRollback rollback) {
+        return !known(state, place, rollback) && place.part().begun() && recent(state, place)
                 && matters(state, place);
     }
 
     /** Whether the region has told of harm in this rollout before: by a vote, a verdict that opened one, or a report. */
-    private static boolean known(RegistryState state, RolloutSteps.Place place, LocalRollback rollback) {
+    private static boolean known(RegistryState state, Place place, LocalRollback rollback) {
         RolloutId rollout = place.rollout().id();
         return voted(state, place) || Stream
                 .of(rollout.value(), JournalRef.of(rollback.journal().journal(), rollout, 1).journal())
-                .anyMatch(journal -> state.get(Table.JOURNAL_MARKS, Table.key(place.part().region(), journal))
+                .anyMatch(journal -> state.get(Table.JOURNAL_MARKS, Table.key(place.region(), journal))
                         .isPresent());
     }
 
     /** Whether the region's vote for rollback stands for its verdict. A vote needs less evidence, so only one that took the region back does. */
-    private static boolean voted(RegistryState state, RolloutSteps.Place place) {
+    private static boolean voted(RegistryState state, Place place) {
         boolean followed = votedDown(state, place.rollout()) && place.part().recovery() != RegionRollout.Recovery.NONE;
         return followed && place.rollout().rollbackVote()
-                .flatMap(id -> state.get(Table.VOTES, Table.key(id, place.part().region())))
+                .flatMap(id -> state.get(Table.VOTES, Table.key(id, place.region())))
                 .filter(v -> v.choice() == Vote.Choice.ROLLBACK).isPresent();
     }
 
@@ -93,20 +93,20 @@ final class LocalRollbacks {
      * Harm matters while any user gets the version or may get it. Where a vote of a narrower {@code abortScope} took this region back, that result
      * stands for its own rollout.
      */
-    private static boolean matters(RegistryState state, RolloutSteps.Place place) {
+    private static boolean matters(RegistryState state, Place place) {
         Rollout rollout = place.rollout();
-        Optional<Rollout> brings = RolloutReplacement.beside(state, rollout.model(), rollout.version())
-                .or(() -> Rollbacks.running(state, rollout.model()).filter(r -> r.version().equals(rollout.version())));
+        Optional<Rollout> brings = Rollouts.beside(state, rollout.model(), rollout.version())
+                .or(() -> Rollouts.running(state, rollout.model()).filter(r -> r.version().equals(rollout.version())));
         boolean settled = votedDown(state, rollout) && place.part().recovery() != RegionRollout.Recovery.NONE
                 && Policies.global(state, rollout.policySet()).rollbackVote()
                         .abortScope() != GlobalPolicy.AbortScope.FLEET
                 && brings.filter(r -> !r.id().equals(rollout.id())).isEmpty();
-        return !LateVerdict.heard(place.part()) && !settled
-                && (!quarantined(state, rollout) || brings.isPresent() || Rollbacks.served(state, rollout));
+        return !Rollouts.foundHarm(place.part()) && !settled
+                && (!quarantined(state, rollout) || brings.isPresent() || Targets.named(state, rollout));
     }
 
     private static boolean votedDown(RegistryState state, Rollout rollout) {
-        return RollbackVoteDecisions.last(state, rollout).filter(v -> v.result() == RollbackVote.Result.ROLLBACK)
+        return Rollouts.lastVote(state, rollout).filter(v -> v.result() == RollbackVote.Result.ROLLBACK)
                 .isPresent();
     }
 
@@ -116,14 +116,14 @@ final class LocalRollbacks {
     }
 
     /** Whether the region has left the version: by a rollback, or for a later one while one of its agents was cut off. */
-    private static boolean left(RegistryState state, RolloutSteps.Place place) {
+    private static boolean left(RegistryState state, Place place) {
         return !place.part().serves() || (!place.rollout().state().analysed() && !hasStill(state, place));
     }
 
     /** Whether the region's target names the version, other than as the canary of a later rollout. */
-    private static boolean hasStill(RegistryState state, RolloutSteps.Place place) {
+    private static boolean hasStill(RegistryState state, Place place) {
         Rollout rollout = place.rollout();
-        return state.get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
+        return state.get(Table.TARGETS, Table.key(rollout.model(), place.region()))
                 .map(target -> target.canary().filter(share -> !share.rollout().equals(rollout.id())).isPresent()
                         ? target.alone()
                         : target)
@@ -135,12 +135,12 @@ final class LocalRollbacks {
         var mark = new JournalMark(event.region(), journal.journal(), journal.sequence());
         draft.put(Table.REPORTED_JOURNALS, Table.key(event.region(), journal.journal()), mark);
         if (event.rollback().harmful()) {
-            RolloutSteps.place(draft, event.rollout(), event.region())
+            Place.of(draft, event.rollout(), event.region())
                     .filter(place -> recent(draft, place))
                     // since known harm ended the way back, a new rollout may have brought the version again
                     .filter(place -> !hasStill(draft, place) && !known(draft, place, event.rollback())
-                            && !LateVerdict.heard(place.part()))
-                    .map(RolloutSteps.Place::rollout)
+                            && !Rollouts.foundHarm(place.part()))
+                    .map(Place::rollout)
                     .ifPresent(r -> RolloutEvolution.retired(draft, r.model(), r.version(), List.of(event.region())));
             draft.put(Table.JOURNAL_MARKS, Table.key(event.region(), event.rollout()), mark);
         }

@@ -50,7 +50,7 @@ public final class ModelPolicies {
      */
     static List<Region> laxer(RegistryState state, ModelName model, String key, Optional<String> value) {
         ActivePolicies active = ActivePolicies.of(state);
-        Stream<RegionPolicy> files = Regions.all(state).stream()
+        Stream<RegionPolicy> files = Presence.all(state).stream()
                 .map(region -> Policies.region(state, active.policySet(), region));
         return files.filter(all -> !all.forModels().isEmpty()).filter(all -> {
             RegionPolicy.Gates now = at(all, choice(all, model, other -> tag(state, model, other))).gates();
@@ -135,7 +135,7 @@ public final class ModelPolicies {
 
     /** The region's present step in the rollout, if a bandit chooses the share in it. */
     public static Optional<RegionPolicy.Step> bandit(RegistryState state, RolloutId rollout, Region region) {
-        return RolloutSteps.place(state, rollout, region)
+        return Place.of(state, rollout, region)
                 .filter(place -> place.part().phase() == RegionRollout.Phase.CANARY)
                 .map(place -> place.policy().steps().get(place.part().step()))
                 .filter(RegionPolicy.Step.Explore.class::isInstance);

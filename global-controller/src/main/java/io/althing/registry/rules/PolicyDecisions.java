@@ -74,7 +74,7 @@ final class PolicyDecisions {
     }
 
     static Outcome proposeGlobal(DecisionContext context, Command.ProposeGlobalPolicy command) {
-        Optional<Outcome> fault = first(PolicyRules.faults(command.policy(), Regions.all(context.state())));
+        Optional<Outcome> fault = first(PolicyRules.faults(command.policy(), Presence.all(context.state())));
         if (fault.isPresent()) {
             return fault.get();
         }
@@ -176,7 +176,7 @@ final class PolicyDecisions {
     }
 
     private static List<Event> settle(DecisionContext context, PolicySet candidate, List<PolicySet.PolicyVote> cast) {
-        List<PolicySet.PolicyVote> votes = cast.stream().filter(v -> Regions.present(context.state(), v.region()))
+        List<PolicySet.PolicyVote> votes = cast.stream().filter(v -> Presence.present(context.state(), v.region()))
                 .toList();
         int regions = context.presentRegions().size();
         int needed = needed(context, regions);

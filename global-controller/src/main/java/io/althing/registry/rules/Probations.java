@@ -16,7 +16,7 @@ final class Probations {
 
     /** Only a rollout that gives a region's users another version begins one; a rollback does not. */
     static void advanced(Draft draft, Event.RegionAdvanced e) {
-        RolloutSteps.place(draft, e.rollout(), e.region())
+        Place.of(draft, e.rollout(), e.region())
                 .filter(place -> place.part().full()
                         && !place.part().unjudged(place.rollout().version()) && place.policy().probation().isPositive())
                 .ifPresent(place -> draft.update(Table.TARGETS, Table.key(place.rollout().model(), e.region()),
@@ -34,7 +34,7 @@ final class Probations {
      * What takes an ended rollout up again, so that the regions vote on the verdict of a probation. Empty once a later rollout is open or has reached users: then it
      * is a {@link LateVerdict}. The verdict may come after the probation's end, from a region that was cut off.
      */
-    static Optional<Event> reopening(RegistryState state, Command.OpenRollbackVote verdict, RolloutSteps.Place place) {
+    static Optional<Event> reopening(RegistryState state, Command.OpenRollbackVote verdict, Place place) {
         Rollout rollout = place.rollout();
         boolean failed = Probation.gave(verdict.evidence()) && place.part().full()
                 && state.get(Table.TARGETS, Table.key(rollout.model(), verdict.region()))
@@ -42,10 +42,10 @@ final class Probations {
                         .isPresent();
         boolean succeeded = rollout.state() == Rollout.State.SUCCEEDED
                 || rollout.state() == Rollout.State.SUCCEEDED_PARTLY;
-        boolean overtaken = Rollbacks.latest(state, rollout.model()).filter(latest -> !latest.id().equals(rollout.id()))
-                .filter(latest -> !latest.state().ended() || Rollbacks.reachedUsers(state, latest)).isPresent();
+        boolean overtaken = Rollouts.latest(state, rollout.model()).filter(latest -> !latest.id().equals(rollout.id()))
+                .filter(latest -> !latest.state().ended() || Rollouts.reachedUsers(state, latest)).isPresent();
         return failed && succeeded && !overtaken
-                && RolloutReplacement.beside(state, rollout.model()).isEmpty()
+                && Rollouts.beside(state, rollout.model()).isEmpty()
                         ? Optional.of(new Event.RolloutMoved(rollout.id(), Rollout.State.MONITORING,
                                 new Cause.ProbationFailed(rollout.version(), verdict.region())))
                         : Optional.empty();

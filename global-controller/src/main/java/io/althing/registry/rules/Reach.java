@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 record Reach(List<Region> regions, String why) {
     static Optional<Reach> of(RegistryState state, Command command) {
         return switch (command) {
-            case Command.LiftQuarantine c -> Optional.of(new Reach(Regions.all(state),
+            case Command.LiftQuarantine c -> Optional.of(new Reach(Presence.all(state),
                     "; every region could serve " + c.version() + " again"));
             case Command.SetTag c -> tagged(state, c.key());
             case Command.DeleteTag c -> tagged(state, c.key());
@@ -56,8 +56,8 @@ record Reach(List<Region> regions, String why) {
                 .filter(target -> target.names(version) || target.stable()
                         .flatMap(stable -> RollbackTarget.of(state, target, stable)).equals(Optional.of(version)))
                 .map(ServingTarget::region);
-        Stream<Region> waiting = RolloutReplacement.beside(state, rollout.model(), version).stream()
-                .flatMap(next -> Rollbacks.parts(state, next).stream()).filter(RegionRollout::open)
+        Stream<Region> waiting = Rollouts.beside(state, rollout.model(), version).stream()
+                .flatMap(next -> Rollouts.parts(state, next).stream()).filter(RegionRollout::open)
                 .map(RegionRollout::region);
         List<Region> others = Stream.concat(having, waiting).filter(region -> !rollout.scope().contains(region))
                 .distinct().sorted().toList();
@@ -67,7 +67,7 @@ record Reach(List<Region> regions, String why) {
 
     /** Regions choose a model's policy by its tags. */
     private static Optional<Reach> tagged(RegistryState state, String key) {
-        List<Region> choosing = Regions.all(state).stream()
+        List<Region> choosing = Presence.all(state).stream()
                 .filter(region -> chooses(Policies.region(state, active(state), region), key)).toList();
         return Optional.of(new Reach(choosing, "; by the tag " + key + " " + Sentences.names(choosing)
                 + " chooses the policy for a model"));
@@ -80,7 +80,7 @@ record Reach(List<Region> regions, String why) {
 
     /** Whether others must approve the rollout before it ends anything. */
     private static boolean approved(RegistryState state, Command.RequestRollout command) {
-        return Approvals.needed(command.regions().stream()
+        return ApprovalCount.needed(command.regions().stream()
                 .map(region -> ModelPolicies.of(state, active(state), region, command.model()).gates()).toList()) > 0;
     }
 

@@ -28,8 +28,8 @@ final class Recoveries {
     /** Regions whose last version of the model the story's command has taken away have no users to watch. */
     static void stopped(PendingEvents story, ModelName model) {
         RegistryState state = story.state();
-        Rollbacks.latest(state, model)
-                .ifPresent(rollout -> with(Rollbacks.parts(state, rollout), Recovery.WATCHING).stream()
+        Rollouts.latest(state, model)
+                .ifPresent(rollout -> with(Rollouts.parts(state, rollout), Recovery.WATCHING).stream()
                         .filter(region -> story.events().stream()
                                 .anyMatch(event -> event instanceof Event.TargetChanged e && e.model().equals(model)
                                         && e.region().equals(region) && e.stable().isEmpty()))
@@ -65,7 +65,7 @@ final class Recoveries {
     static Optional<Event> withoutVerdict(RegistryState before, RegistryState after, RolloutId id) {
         return rolledBack(before, id).filter(rollout -> !rollout.ended(before))
                 .flatMap(rollout -> rolledBack(after, id)).filter(rollout -> rollout.ended(after))
-                .flatMap(rollout -> Optional.of(with(Rollbacks.parts(after, rollout), Recovery.UNKNOWN))
+                .flatMap(rollout -> Optional.of(with(Rollouts.parts(after, rollout), Recovery.UNKNOWN))
                         .filter(regions -> !regions.isEmpty())
                         .map(regions -> moved(rollout, Rollout.State.ROLLED_BACK,
                                 new Cause.StoppedBeforeRecovery(regions))));

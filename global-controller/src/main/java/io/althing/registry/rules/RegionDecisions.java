@@ -67,7 +67,7 @@ final class RegionDecisions {
     private static Outcome remove(DecisionContext context, RegionRecord record, String reason) {
         Region region = record.region();
         boolean drained = record.paused()
-                && Regions.targets(context.state(), region).stream().allMatch(t -> t.stable().isEmpty());
+                && Targets.of(context.state(), region).stream().allMatch(t -> t.stable().isEmpty());
         if (!record.absent() && !drained) {
             return DecisionContext.notNow("in-service", region + " is in service. First: althing region drain " + region
                     + " --reason TEXT; if its machines are gone: althing region absent " + region + " --reason TEXT");

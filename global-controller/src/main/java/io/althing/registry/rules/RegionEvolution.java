@@ -47,7 +47,7 @@ final class RegionEvolution {
     static void removed(Draft draft, Region region, Applied at) {
 
         List<Served> served = draft.all(Table.SERVED, "").stream().filter(s -> s.region().equals(region)).toList();
-        Regions.targets(draft, region).forEach(t -> draft.delete(Table.TARGETS, Table.key(t.model(), region)));
+        Targets.of(draft, region).forEach(t -> draft.delete(Table.TARGETS, Table.key(t.model(), region)));
         served.forEach(s -> draft.delete(Table.SERVED, Table.key(s.model(), region, s.version())));
         draft.all(Table.LEFTOVERS, "").stream().filter(left -> left.region().equals(region))
                 .forEach(left -> draft.delete(Table.LEFTOVERS, Table.key(left.model(), region)));

@@ -7,17 +7,14 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -44,7 +41,7 @@ final class RegionExit {
         for (Rollout rollout : rollouts) {
             state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region)).ifPresent(part -> {
                 story.add(new Event.RegionExcused(rollout.id(), region, absent
-                        || waived(state, rollout.id(), region)));
+                        || Rollouts.waived(state, rollout.id(), region)));
                 leave(story, rollout, part, cause);
             });
         }
@@ -82,7 +79,7 @@ final class RegionExit {
                 .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()).stream())
                 .filter(r -> r.state().active() || r.state().analysed())
                 .filter(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), region))
-                        .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK || excused(state, part))
+                        .filter(part -> !part.left() || Rollouts.excused(state, part))
                         .isPresent())
                 .toList();
     }
@@ -96,32 +93,23 @@ final class RegionExit {
     private static void leave(PendingEvents story, Rollout rollout, RegionRollout part, Cause cause) {
         if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
             RolloutReplacement.leave(story, rollout, part.region()::equals, cause);
-        } else if (part.phase() == RegionRollout.Phase.WAITING) {
+        } else if (part.waiting()) {
             story.add(Withdrawals.left(part, cause));
-        } else if (switched(story.state(), rollout, part) && mayEndMonitoring(story.state(), rollout, part)) {
+        } else if (Targets.switched(story.state(), rollout, part) && mayEndMonitoring(story.state(), rollout, part)) {
             story.addAll(RolloutSteps.monitored(rollout, part));
         } else if (part.compares()
-                || (unfinished(story.state(), rollout, part) && hasWayBack(story.state(), rollout, part))) {
+                || (Targets.unfinished(story.state(), rollout, part) && hasWayBack(story.state(), rollout, part))) {
             story.addAll(
                     Withdrawals.withdraw(story.state(), rollout, part, cause));
         }
     }
 
-    /** Whether the region's last word is that all its users get the version, with the one before only loaded beside it. */
-    static boolean switched(RegistryState state, Rollout rollout, RegionRollout part) {
-        return part.full()
-                && part.weightBasisPoints() == BasisPoints.FULL
-                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).flatMap(ServingTarget::actual)
-                        .filter(actual -> actual.weightBasisPoints() == BasisPoints.FULL)
-                        .flatMap(ServingTarget.Actual::canary).equals(Optional.of(rollout.version()));
-    }
-
     /** Not while the version is in question, nor while another region waits for what this monitoring shows. */
     private static boolean mayEndMonitoring(RegistryState state, Rollout rollout, RegionRollout part) {
-        return part.phase() == RegionRollout.Phase.MONITORING
-                && StepGates.undecided(state, rollout, part.region()).isEmpty()
+        return part.monitoring()
+                && StepGates.undecided(state, Place.of(state, rollout, part)).isEmpty()
                 && !InconclusiveDecisions.inMonitoring(state, part)
-                && (waived(state, rollout.id(), part.region()) || yetToBegin(state, rollout)
+                && (Rollouts.waived(state, rollout.id(), part.region()) || yetToBegin(state, rollout)
                         .noneMatch(policy -> policy.gates().requiresMonitored().contains(part.region())));
     }
 
@@ -129,21 +117,22 @@ final class RegionExit {
     private static Stream<RegionPolicy> yetToBegin(RegistryState state, Rollout rollout) {
         long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
         return Stream.concat(
-                Rollbacks.parts(state, rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
+                Rollouts.parts(state, rollout).stream().filter(RegionRollout::waiting)
                         .map(p -> ModelPolicies.of(state, rollout, p)),
-                EmergencyRollback.served(state, rollout.model()).stream()
+                Targets.served(state, rollout.model()).stream()
                         .filter(t -> !rollout.scope().contains(t.region()) && !t.names(rollout.version()))
                         .map(t -> ModelPolicies.of(state, active, t.region(), rollout.model())));
     }
 
     /** Whether the rollout has just ended because its last region departed before it began. That is nobody's word against the version. */
     static boolean ended(RegistryState state, Rollout rollout) {
-        return Rollbacks.parts(state, rollout).stream()
-                .anyMatch(part -> part.step() < 0 && part.revision() == rollout.revision() && excused(state, part));
+        return Rollouts.parts(state, rollout).stream()
+                .anyMatch(part -> !part.begun() && part.revision() == rollout.revision()
+                        && Rollouts.excused(state, part));
     }
 
     private static boolean hasWayBack(RegistryState state, Rollout rollout, RegionRollout part) {
-        return !part.unjudged(rollout.version()) && !switched(state, rollout, part)
+        return !part.unjudged(rollout.version()) && !Targets.switched(state, rollout, part)
                 && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
                         .flatMap(target -> RollbackTarget.of(state, target, rollout.version())).isPresent();
     }
@@ -172,21 +161,15 @@ final class RegionExit {
         story.addAll(first.stream().map(v -> new Event.VersionReady(v.model(), v.version())).toList());
     }
 
-    /** Whether the region has a step to take, to compare versions, or to confirm its last step. */
-    static boolean unfinished(RegistryState state, Rollout rollout, RegionRollout part) {
-        return part.open() || part.compares()
-                || (part.full() && RolloutEnd.unconfirmed(state, rollout).contains(part.region()));
-    }
-
     /**
      * Ends the version's quarantine if the regions that did not finish its rollout serve it all the same, or are absent and found no harm.
      *
      * @param silent regions that have not confirmed the version
      */
     static Stream<Event> cleared(RegistryState state, Rollout rollout, List<Region> silent) {
-        boolean served = Rollbacks.parts(state, rollout).stream().filter(p -> !p.full() || silent.contains(p.region()))
+        boolean served = Rollouts.parts(state, rollout).stream().filter(p -> !p.full() || silent.contains(p.region()))
                 .allMatch(p -> servesOn(state, rollout, p)
-                        || (!Regions.present(state, p.region()) && !harmed(state, p)));
+                        || (!Presence.present(state, p.region()) && !harmed(state, p)));
         return served
                 ? RolloutEnd.cleared(state, rollout,
                         new Cause.ServedWherePresent(rollout.version()))
@@ -195,26 +178,15 @@ final class RegionExit {
 
     /** Whether the version did harm in the region, however late that was heard. */
     static boolean harmed(RegistryState state, RegionRollout part) {
-        return part.recovery() != RegionRollout.Recovery.NONE || LateVerdict.heard(part)
+        return part.recovery() != RegionRollout.Recovery.NONE || Rollouts.foundHarm(part)
                 || state.get(Table.JOURNAL_MARKS, Table.key(part.region(), part.rollout())).isPresent();
     }
 
     /** Whether the region left the rollout by a hold or an absence, and serves its version by an earlier one. */
     private static boolean servesOn(RegistryState state, Rollout rollout, RegionRollout part) {
-        return excused(state, part)
-                && part.previous().equals(Optional.of(rollout.version()))
+        return Rollouts.excused(state, part)
+                && part.had(rollout.version())
                 && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
                         .filter(t -> t.serving(rollout.version())).isPresent();
-    }
-
-    static boolean excused(RegistryState state, RegionRollout part) {
-        return state.get(Table.EXCUSES, Table.key(part.rollout(), part.region())).isPresent();
-    }
-
-    /** Whether regions that require this one go on without it. The removal of a held region may concern more rollouts than its entry names. */
-    static boolean waived(RegistryState state, RolloutId rollout, Region region) {
-        return state.get(Table.EXCUSES, Table.key(rollout, region)).filter(excuse -> excuse.absent()
-                || state.get(Table.REGIONS, region.value()).isEmpty())
-                .isPresent();
     }
 }

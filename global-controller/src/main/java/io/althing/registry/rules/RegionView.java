@@ -12,6 +12,7 @@ import io.althing.registry.Segment;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
+import io.althing.registry.Wait;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.PolicySet;
@@ -180,13 +181,14 @@ public record RegionView(Region region, String clusterId, long index, long agree
     private static List<Part> parts(RegistryState state, Region region) {
         Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
         return state.all(Table.LATEST_ROLLOUTS, "").stream()
-                .flatMap(latest -> RolloutSteps.place(state, latest.rollout(), region).stream())
+                .flatMap(latest -> Place.of(state, latest.rollout(), region).stream())
                 .map(place -> new Part(place.rollout(), place.part(), place.policy(),
                         Optional.of(Finding.INCONCLUSIVE).filter(finding -> Findings.asksAgain(place)),
                         InconclusiveDecisions.extendedUntil(state, place, now),
                         Freezes.holding(state, place.rollout(), place.part(), now).map(Freeze::id),
                         Optional.of(place).filter(own -> own.part().phase() == RegionRollout.Phase.CANARY)
-                                .flatMap(own -> Dependencies.wait(state, own)).map(StepGates.Wait::detail),
+                                .flatMap(own -> Dependencies.lacking(state, own)
+                                        .map(what -> new Wait.Lacking(own.at(), what).detail())),
                         InconclusiveDecisions.current(state, place, now)))
                 .toList();
     }

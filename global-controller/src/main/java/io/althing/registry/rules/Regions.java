@@ -10,7 +10,6 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.policy.Finding;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
@@ -60,7 +59,7 @@ public final class Regions {
         SortedMap<VersionId, List<Region>> others = new TreeMap<>();
         for (ServingTarget target : state.all(Table.TARGETS, model + "/")) {
             monitored(state, target).filter(good).or(target::stable)
-                    .filter(v -> !target.region().equals(region) && takesPart(state, target.region()))
+                    .filter(v -> !target.region().equals(region) && Presence.takesPart(state, target.region()))
                     .filter(v -> !own.equals(Optional.of(v)) && !monitored.equals(Optional.of(v))).filter(good)
                     .filter(v -> own.filter(mine -> ahead(state, region, mine, target, v)).isEmpty())
                     .ifPresent(v -> others.computeIfAbsent(v, first -> new ArrayList<>()).add(target.region()));
@@ -80,7 +79,7 @@ public final class Regions {
     /** Whether the version did harm in the region, or people took it back there. */
     private static boolean takenBack(RegistryState state, ModelName model, Region region, VersionId version) {
         return state.get(Table.SERVED, Table.key(model, region, version)).filter(Served::retired).isPresent()
-                || Rollbacks.latest(state, model).filter(r -> r.version().equals(version))
+                || Rollouts.latest(state, model).filter(r -> r.version().equals(version))
                         .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), region)))
                         .filter(p -> p.recovery() != RegionRollout.Recovery.NONE).isPresent();
     }
@@ -100,35 +99,12 @@ public final class Regions {
                 .or(() -> state.get(Table.TARGETS, Table.key(model, region)).map(ServingTarget::index)).orElse(0L);
     }
 
-    /** What the region may still serve against its target: what it last reported, and versions that it never confirmed. */
-    public static List<VersionId> lingering(RegistryState state, ServingTarget target) {
-        long reported = target.actual().map(ServingTarget.Actual::index).orElse(0L);
-        Optional<VersionId> unconfirmed = (target.confirmed()
-                ? Optional.<Rollout>empty()
-                : Rollbacks.latest(state, target.model()))
-                .filter(r -> !target.names(r.version()))
-                .filter(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region()))
-                        .filter(p -> p.step() >= 0 && reported < p.revision()
-                                && !p.findings().contains(Finding.INVALID) && !revisedByRecovery(p))
-                        .isPresent())
-                .map(Rollout::version);
-        return Stream.of(target.lingering(), unconfirmed.stream().toList(),
-                Leftovers.of(state, target.model(), target.region()).unconfirmed()).flatMap(List::stream).distinct()
-                .toList();
-    }
-
-    /** Then the part's revision is later than its rollback, and only {@link Leftovers} knows whether that was confirmed. */
-    private static boolean revisedByRecovery(RegionRollout part) {
-        return part.recovery() != RegionRollout.Recovery.NONE
-                && part.recovery() != RegionRollout.Recovery.WATCHING;
-    }
-
     /** Whether a rollout took its version from a region that served the model before, and had no way back for it. */
     public static boolean leftWithNothing(RegistryState state, ServingTarget target) {
         return target.stable().isEmpty() && (Leftovers.of(state, target.model(), target.region()).emptied()
-                || Rollbacks.latest(state, target.model())
+                || Rollouts.latest(state, target.model())
                         .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
-                        .filter(p -> Withdrawals.leftWithNothing(target.model(), p)).isPresent());
+                        .filter(p -> Rollouts.leftWithNothing(target.model(), p)).isPresent());
     }
 
     /** What a person has to know or do about the region; empty if it takes part as usual. */
@@ -136,8 +112,8 @@ public final class Regions {
         Region region = record.region();
         String why = record.why().orElse("");
         if (record.absent()) {
-            String lingering = targets(state, region).stream()
-                    .flatMap(t -> lingering(state, t).stream().map(v -> t.model() + " " + v)).limit(5)
+            String lingering = Targets.of(state, region).stream()
+                    .flatMap(t -> Targets.lingering(state, t).stream().map(v -> t.model() + " " + v)).limit(5)
                     .collect(Collectors.joining(", "));
             return Optional
                     .of(region + " is absent: " + why + (lingering.isEmpty() ? "" : ". It may still serve " + lingering)
@@ -169,22 +145,5 @@ public final class Regions {
     public static List<Region> departing(RegistryState state) {
         return state.all(Table.REGIONS, "").stream().filter(record -> RegionExit.remaining(state, record))
                 .map(RegionRecord::region).toList();
-    }
-
-    static boolean takesPart(RegistryState state, Region region) {
-        return state.get(Table.REGIONS, region.value()).filter(r -> !r.paused()).isPresent();
-    }
-
-    /** Neither absent nor removed. */
-    static boolean present(RegistryState state, Region region) {
-        return state.get(Table.REGIONS, region.value()).filter(r -> !r.absent()).isPresent();
-    }
-
-    static List<Region> all(RegistryState state) {
-        return state.all(Table.REGIONS, "").stream().map(RegionRecord::region).toList();
-    }
-
-    static List<ServingTarget> targets(RegistryState state, Region region) {
-        return state.all(Table.TARGETS, "").stream().filter(t -> t.region().equals(region)).toList();
     }
 }

@@ -11,6 +11,7 @@ import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
+import io.althing.registry.Wait;
 import io.althing.registry.catalog.Alias;
 import io.althing.registry.catalog.Tag;
 import io.althing.registry.command.CatalogCommand;
@@ -103,7 +104,7 @@ public final class Removals {
             return Optional.of("a rollback may return to it in " + Sentences.names(returning));
         }
         // a rollback without a version means this one
-        return Rollbacks.latest(state, model).filter(rollout -> rollout.version().equals(version))
+        return Rollouts.latest(state, model).filter(rollout -> rollout.version().equals(version))
                 .filter(rollout -> targets.stream().anyMatch(t -> t.stable().isPresent()))
                 .map(rollout -> "it is the version of the model's latest rollout, " + rollout.id()
                         + "; try again after the next one")
@@ -182,9 +183,9 @@ public final class Removals {
     private static Optional<Outcome> frozen(DecisionContext context, ModelName model, String act) {
         return Freeze.active(context.state(), context.at().time()).stream()
                 .filter(freeze -> !freeze.models().isEmpty()
-                        && Regions.all(context.state()).stream().anyMatch(region -> freeze.covers(model, region)))
+                        && Presence.all(context.state()).stream().anyMatch(region -> freeze.covers(model, region)))
                 .findFirst()
-                .map(freeze -> DecisionContext.notNow(StepGates.FROZEN,
+                .map(freeze -> DecisionContext.notNow(Wait.FROZEN,
                         model + " cannot be " + act + " while a freeze names it; to lift that: althing unfreeze "
                                 + freeze.id() + " --models " + model));
     }

@@ -69,7 +69,7 @@ public final class Retention {
 
     /** A version that is stopped while it is monitored has had nearly all users, but never was the stable one. */
     private static Optional<VersionId> cutShort(RegistryState state, ServingTarget target) {
-        return Rollbacks.latest(state, target.model()).map(Rollout::version)
+        return Rollouts.latest(state, target.model()).map(Rollout::version)
                 .filter(v -> target.stable().isEmpty() && RollbackTarget.sound(state, target.model(), v));
     }
 
@@ -158,7 +158,7 @@ public final class Retention {
             target.stable().ifPresent(needed::add);
             needed.addAll(waysBack(state, target));
         }
-        Rollbacks.running(state, model).map(Rollout::version).ifPresent(needed::add);
+        Rollouts.running(state, model).map(Rollout::version).ifPresent(needed::add);
         state.get(Table.ACTIVE_ROLLOUTS, model.value())
                 .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value())).map(Rollout::version)
                 .ifPresent(needed::add);

@@ -47,24 +47,24 @@ final class RollbackTarget {
 
     /** Whether regions vote on the version, or a person has yet to decide what their vote left open. */
     private static boolean doubted(RegistryState state, ModelName model, VersionId version) {
-        return Rollbacks.running(state, model)
+        return Rollouts.running(state, model)
                 .filter(r -> r.version().equals(version))
-                .filter(r -> RollbackVoteDecisions.isOpen(state, r)
-                        || (RollbackVoteDecisions.undecided(state, r).isPresent()
+                .filter(r -> Rollouts.voting(state, r)
+                        || (Rollouts.undecidedVote(state, r).isPresent()
                                 && (r.state() == Rollout.State.PAUSED || failureStands(state, r))))
                 .isPresent();
     }
 
     /** An agent that dies before it reports its rollback leaves only its roll call, which outlasts the region's part in the rollout. */
     private static boolean rolledBackByAgent(RegistryState state, ServingTarget target, VersionId version) {
-        return Rollbacks.latest(state, target.model())
+        return Rollouts.latest(state, target.model())
                 .filter(r -> r.version().equals(version))
                 .flatMap(r -> AgentLeases.rolledBack(state, target.region(), r.id())).isPresent();
     }
 
     /** A resume decides nothing about a failed analysis. */
     private static boolean failureStands(RegistryState state, Rollout rollout) {
-        return RolloutEnd.failedIn(state, rollout).isPresent();
+        return Rollouts.failedIn(state, rollout).isPresent();
     }
 
     /** Whether nearly all users have left the stable version for the condemned one, and the stable one is quarantined. */
@@ -72,9 +72,9 @@ final class RollbackTarget {
             VersionId stable) {
         return state.get(Table.VERSIONS, Table.key(target.model(), stable)).flatMap(ModelVersion::quarantineCause)
                 .isPresent()
-                && Rollbacks.latest(state, target.model()).filter(r -> r.version().equals(condemned))
+                && Rollouts.latest(state, target.model()).filter(r -> r.version().equals(condemned))
                         .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
-                        .filter(p -> p.phase() == RegionRollout.Phase.MONITORING).isPresent();
+                        .filter(RegionRollout::monitoring).isPresent();
     }
 
     /** Whether the region keeps a version that did no harm, because it would serve nothing without it. */
@@ -90,7 +90,7 @@ final class RollbackTarget {
      */
     static Optional<VersionId> orCanary(RegistryState state, ServingTarget target, VersionId condemned) {
         boolean doubted = target.canary().flatMap(c -> state.get(Table.ROLLOUTS, c.rollout().value()))
-                .filter(r -> RollbackVoteDecisions.isOpen(state, r)).isPresent();
+                .filter(r -> Rollouts.voting(state, r)).isPresent();
         return Optional.of(target).filter(t -> doubted).flatMap(t -> of(state, t, condemned))
                 .or(() -> of(state, target.alone(), condemned));
     }
@@ -106,10 +106,9 @@ final class RollbackTarget {
                         || served(state, target).stream().noneMatch(s -> s.version().equals(v)))
                 .isPresent();
         return target.canary().filter(share -> harmed)
-                .flatMap(share -> RolloutSteps.place(state, share.rollout(), target.region()))
-                .filter(place -> place.part().phase() == RegionRollout.Phase.MONITORING)
-                .map(RolloutSteps.Place::rollout)
-                .filter(rollout -> StepGates.undecided(state, rollout, target.region()).isEmpty());
+                .flatMap(share -> Place.of(state, share.rollout(), target.region()))
+                .filter(place -> place.part().monitoring())
+                .filter(place -> StepGates.undecided(state, place).isEmpty()).map(Place::rollout);
     }
 
     /** What the region served and confirmed as its target, and did not itself roll back since; newest first. */

@@ -34,7 +34,7 @@ final class RollbackVoteDecisions {
 
     static Outcome open(DecisionContext context, Command.OpenRollbackVote command) {
         Region region = command.region();
-        Optional<RolloutSteps.Place> found = RolloutSteps.place(context.state(), command.rollout(), region);
+        Optional<Place> found = Place.of(context.state(), command.rollout(), region);
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), region));
         }
@@ -66,7 +66,7 @@ final class RollbackVoteDecisions {
     }
 
     private static Optional<Outcome> unfit(DecisionContext context, Command.OpenRollbackVote command,
-            RolloutSteps.Place place) {
+            Place place) {
         Rollout rollout = place.rollout();
         if (!rollout.state().analysed()) {
             return Optional
@@ -77,7 +77,7 @@ final class RollbackVoteDecisions {
                     .of(DecisionContext.notNow("not-serving", "region " + command.region() + " does not serve version '"
                             + rollout.version() + "'"));
         }
-        if (isOpen(context.state(), rollout)) {
+        if (Rollouts.voting(context.state(), rollout)) {
             return Optional.of(
                     DecisionContext.notNow("rollback-vote-open", "rollback vote " + rollout.rollbackVote().orElseThrow()
                             + " is open already; vote in it"));
@@ -85,7 +85,7 @@ final class RollbackVoteDecisions {
         return Optional.empty();
     }
 
-    private static Optional<Outcome> unproven(Command.OpenRollbackVote command, RolloutSteps.Place place) {
+    private static Optional<Outcome> unproven(Command.OpenRollbackVote command, Place place) {
         Optional<Outcome> malformed = malformed(command.evidence());
         if (malformed.isPresent()) {
             return malformed;
@@ -96,36 +96,6 @@ final class RollbackVoteDecisions {
                     "does not reach the bound of the region's own policy, " + bound.nanoNats()));
         }
         return Optional.empty();
-    }
-
-    /** Whether the rollout's latest rollback vote still waits for votes. */
-    static boolean isOpen(RegistryState state, Rollout rollout) {
-        return last(state, rollout).filter(b -> b.result() == RollbackVote.Result.OPEN).isPresent();
-    }
-
-    static Optional<RollbackVote> last(RegistryState state, Rollout rollout) {
-        return rollout.rollbackVote().flatMap(b -> state.get(Table.ROLLBACK_VOTES, b.value()));
-    }
-
-    /** The rollout's latest vote, if it ended without a result. */
-    static Optional<RollbackVote> undecided(RegistryState state, Rollout rollout) {
-        return last(state, rollout).filter(b -> b.result() == RollbackVote.Result.UNDECIDED);
-    }
-
-    /** Whom the open vote waits for, and for how long. */
-    static String waiting(RegistryState state, Rollout rollout, long agreedMillis) {
-        RollbackVote open = rollout.rollbackVote().flatMap(b -> state.get(Table.ROLLBACK_VOTES, b.value()))
-                .orElseThrow();
-        List<Vote> votes = votes(state, open.id());
-        List<Region> silent = open.voters().stream()
-                .filter(r -> votes.stream().noneMatch(v -> v.region().equals(r))).toList();
-        List<Region> awaited = VoteCounting.awaited(rules(state, open), open, votes);
-        return "rollback vote " + open.id() + " is open for " + Math.max(0, open.deadline() - agreedMillis + 999) / 1000
-                + " s more; " + (!silent.isEmpty()
-                        ? "no vote yet from " + Sentences.names(silent)
-                        : awaited.isEmpty()
-                                ? "no side has enough votes yet"
-                                : Sentences.names(awaited) + " may still veto");
     }
 
     static Optional<Outcome> malformed(RegionEvidence evidence) {
@@ -140,7 +110,7 @@ final class RollbackVoteDecisions {
                         "needs " + COMPONENTS + " components and a share of 0 or more"));
     }
 
-    private static Outcome opened(DecisionContext context, Command.OpenRollbackVote command, RolloutSteps.Place place,
+    private static Outcome opened(DecisionContext context, Command.OpenRollbackVote command, Place place,
             Optional<Event> reopening) {
         Rollout rollout = place.rollout();
         Region region = command.region();
@@ -155,7 +125,7 @@ final class RollbackVoteDecisions {
         reopening.ifPresent(story::add);
         story.addAll(Withdrawals.withdraw(context.state(), rollout, place.part(),
                 new Cause.AnalysisFailed(command.basis(), command.minor())));
-        if (!Regions.present(context.state(), region)) {
+        if (!Presence.present(context.state(), region)) {
             LateVerdict.afterLeaving(story, story.state().get(Table.ROLLOUTS, rollout.id().value()).orElseThrow(),
                     new Cause.LateHarm(region, Cause.Lateness.REGION_ABSENT, command.basis()));
             return story.accepted();
@@ -171,10 +141,10 @@ final class RollbackVoteDecisions {
     }
 
     static Outcome call(DecisionContext context, Command.CallRollbackVote command) {
-        return RolloutSteps.withRollout(context, command.rollout(), rollout -> {
-            if (isOpen(context.state(), rollout)) {
+        return Rollouts.withRollout(context, command.rollout(), rollout -> {
+            if (Rollouts.voting(context.state(), rollout)) {
                 return DecisionContext.notNow("rollback-vote-open",
-                        waiting(context.state(), rollout, context.agreed()));
+                        StepGates.vote(context.state(), rollout).orElseThrow().detail());
             }
             if (!rollout.state().analysed() || voters(context, rollout).isEmpty()) {
                 return DecisionContext.notNow("not-running",
@@ -201,14 +171,14 @@ final class RollbackVoteDecisions {
             story.add(new Event.VoterExcused(id, open.rollout(), absent));
             RollbackVote rest = story.state().get(Table.ROLLBACK_VOTES, id.value()).orElseThrow();
             settle(story, rest, VoteCounting.count(rules(story.state(), rest), rest,
-                    votes(story.state(), id)), List.of());
+                    Rollouts.votes(story.state(), id)), List.of());
         }
     }
 
     /** The regions that serve the version or are about to. */
     static List<Region> voters(DecisionContext context, Rollout rollout) {
-        return Rollbacks.parts(context.state(), rollout).stream()
-                .filter(p -> p.serves() || p.phase() == RegionRollout.Phase.WAITING).map(RegionRollout::region)
+        return Rollouts.parts(context.state(), rollout).stream()
+                .filter(p -> p.serves() || p.waiting()).map(RegionRollout::region)
                 .filter(context.presentRegions()::contains).toList();
     }
 
@@ -223,7 +193,7 @@ final class RollbackVoteDecisions {
             return DecisionContext.notNow("settled",
                     "rollback vote " + rollbackVote.id() + " is settled: " + rollbackVote.result());
         }
-        if (!rollbackVote.voters().contains(region) || !Regions.present(context.state(), region)) {
+        if (!rollbackVote.voters().contains(region) || !Presence.present(context.state(), region)) {
             return DecisionContext.notNow("no-vote",
                     "region " + region + " has no vote in rollback vote " + rollbackVote.id());
         }
@@ -234,7 +204,7 @@ final class RollbackVoteDecisions {
         if (malformed.isPresent()) {
             return malformed.get();
         }
-        List<Vote> votes = votes(context.state(), rollbackVote.id());
+        List<Vote> votes = Rollouts.votes(context.state(), rollbackVote.id());
         Optional<Vote> former = votes.stream().filter(v -> v.region().equals(region)).findFirst();
         if (former.filter(v -> command.evidence().check() <= v.evidence().check()).isPresent()) {
             return DecisionContext.notNow("stale-check", "region " + region + " voted at check "
@@ -247,7 +217,7 @@ final class RollbackVoteDecisions {
         settle(story, rollbackVote,
                 VoteCounting.count(rules(context.state(), rollbackVote),
                         rollbackVote,
-                        votes(story.state(), rollbackVote.id())),
+                        Rollouts.votes(story.state(), rollbackVote.id())),
                 List.of());
         return story.accepted();
     }
@@ -258,14 +228,14 @@ final class RollbackVoteDecisions {
                 .ifPresent(rollbackVote -> settle(story, rollbackVote,
                         VoteCounting.atDeadline(rules(context.state(), rollbackVote),
                                 rollbackVote,
-                                votes(context.state(), rollbackVote.id())),
+                                Rollouts.votes(context.state(), rollbackVote.id())),
                         countedAgainst(context.state(), rollbackVote)));
         return story.events();
     }
 
     /** The regions that said nothing, where silence counts as a vote for rollback. */
     private static List<Region> countedAgainst(RegistryState state, RollbackVote rollbackVote) {
-        List<Region> voted = votes(state, rollbackVote.id()).stream().map(Vote::region).toList();
+        List<Region> voted = Rollouts.votes(state, rollbackVote.id()).stream().map(Vote::region).toList();
         return rules(state, rollbackVote).onSilence() == GlobalPolicy.OnSilence.ROLLBACK
                 ? rollbackVote.voters().stream().filter(r -> !voted.contains(r)).toList()
                 : List.of();
@@ -279,10 +249,6 @@ final class RollbackVoteDecisions {
     private static GlobalPolicy global(RegistryState state, RollbackVote rollbackVote) {
         long policySet = state.get(Table.ROLLOUTS, rollbackVote.rollout().value()).map(Rollout::policySet).orElse(0L);
         return Policies.global(state, policySet);
-    }
-
-    private static List<Vote> votes(RegistryState state, RollbackVoteId rollbackVote) {
-        return state.all(Table.VOTES, rollbackVote + "/");
     }
 
     /**
@@ -316,7 +282,7 @@ final class RollbackVoteDecisions {
     /** The regions for which the result of a vote for rollback holds. */
     private static Predicate<Region> concerned(RegistryState state, RollbackVote rollbackVote, List<Region> silent) {
         GlobalPolicy global = global(state, rollbackVote);
-        List<Region> against = votes(state, rollbackVote.id()).stream()
+        List<Region> against = Rollouts.votes(state, rollbackVote.id()).stream()
                 .filter(v -> v.choice() == Vote.Choice.ROLLBACK).map(Vote::region).toList();
         int wave = rollbackVote.opener().map(r -> PolicyRules.wave(global, r)).orElse(-1);
         return region -> switch (global.rollbackVote().abortScope()) {
@@ -334,7 +300,7 @@ final class RollbackVoteDecisions {
         }
         boolean due = state.get(Table.CLOCK, Table.ONLY).filter(c -> c.agreedMillis() >= settled.deadline())
                 .isPresent();
-        return Regions.all(state).stream()
+        return Presence.all(state).stream()
                 .filter(concerned(state, settled, due ? countedAgainst(state, settled) : List.of())).toList();
     }
 
@@ -354,7 +320,7 @@ final class RollbackVoteDecisions {
         List<Region> vetoes = Rollbacks.earlierVetoes(story.state(), rollout, rules(story.state(), rollbackVote));
         boolean slower = WellServed.onlySlower(story.state(), rollout);
         Predicate<Region> spared = region -> (slower || !vetoes.isEmpty())
-                && Rollbacks.hasFromEarlier(story.state(), rollout, region);
+                && Rollouts.hasFromEarlier(story.state(), rollout, region);
         Predicate<Region> leaves = concerned.and(spared.negate());
         Cause whole = Rollbacks.withKept(story.state(), rollout, leaves, cause).and(slower
                 ? Optional.of(new Cause.OnlySlower(rollout.version()))
@@ -362,7 +328,7 @@ final class RollbackVoteDecisions {
         Withdrawals.takeOut(story, rollout, concerned.and(spared), whole);
         Rollbacks.in(story, rollout, leaves, whole);
         Rollbacks.elsewhere(story, rollout, leaves, cause);
-        RolloutReplacement.beside(story.state(), rollout.model(), rollout.version())
+        Rollouts.beside(story.state(), rollout.model(), rollout.version())
                 .ifPresent(next -> RolloutReplacement.leave(story,
                         next, concerned, cause));
         if (!slower && rules(story.state(), rollbackVote).abortScope() == GlobalPolicy.AbortScope.FLEET) {
@@ -383,9 +349,9 @@ final class RollbackVoteDecisions {
 
     /** Whether critical metrics do harm in another region than the one that opened the vote and said which failed there. */
     private static boolean critical(RegistryState state, Rollout rollout, RollbackVote rollbackVote) {
-        return votes(state, rollbackVote.id()).stream()
+        return Rollouts.votes(state, rollbackVote.id()).stream()
                 .filter(vote -> !rollbackVote.opener().equals(Optional.of(vote.region())))
-                .anyMatch(vote -> RolloutSteps.place(state, rollout.id(), vote.region())
+                .anyMatch(vote -> Place.of(state, rollout.id(), vote.region())
                         .filter(p -> VoteCounting.critical(rules(state, rollbackVote), p.policy(), vote)).isPresent());
     }
 }

@@ -1,7 +1,6 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Index;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -12,13 +11,9 @@ import io.althing.registry.Table;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
-import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -30,7 +25,7 @@ final class Rollbacks {
     private Rollbacks() {}
 
     static Outcome abort(DecisionContext context, Command.AbortRollout command) {
-        return RolloutSteps.withRollout(context, command.rollout(), rollout -> {
+        return Rollouts.withRollout(context, command.rollout(), rollout -> {
             Optional<Outcome> stale = context.stale("rollout", rollout.id(), rollout.revision());
             if (stale.isPresent()) {
                 return stale.get();
@@ -44,7 +39,7 @@ final class Rollbacks {
                     RolloutReplacement.withdraw(story, rollout, rollout.scope(), cause);
                     story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED,
                             new Cause.Aborted(cause.by(), cause.reason(),
-                                    RolloutEnd.unconfirmed(context.state(), rollout))
+                                    Targets.unconfirmed(context.state(), rollout))
                                     .and(rollout.cause()).and(earlier(context.state(), rollout, List.of()))
                                     .and(waiting(story.state(), rollout))));
                     yield story.accepted();
@@ -53,11 +48,11 @@ final class Rollbacks {
                         ABORTED ->
                     DecisionContext.notNow("ended",
                             "rollout " + rollout.id() + " has ended: it is " + rollout.state()
-                                    + (!served(context.state(), rollout)
+                                    + (!Targets.named(context.state(), rollout)
                                             ? ", and no region is to serve its version" + unconfirmed(context, rollout)
                                             : LateAbort.advice(context, rollout)
                                                     + unconfirmedElsewhere(context, rollout))
-                                    + RolloutReplacement.awaiting(context.state(), rollout.model(), rollout.version())
+                                    + Rollouts.awaiting(context.state(), rollout.model(), rollout.version())
                                             .map(next -> "; " + Sentences.of(brings(context.state(), next)))
                                             .orElse(""));
             };
@@ -86,7 +81,7 @@ final class Rollbacks {
     }
 
     private static List<ServingTarget> late(RegistryState state, List<ServingTarget> targets, VersionId version) {
-        return targets.stream().filter(t -> Regions.lingering(state, t).contains(version)).toList();
+        return targets.stream().filter(t -> Targets.lingering(state, t).contains(version)).toList();
     }
 
     /** Its other sentences. */
@@ -113,7 +108,7 @@ final class Rollbacks {
 
     /** Regions that served another version before the rollout, and could go back to none now. */
     private static List<Region> stuck(RegistryState state, Rollout rollout) {
-        return parts(state, rollout).stream().filter(p -> p.full() && !p.unjudged(rollout.version()))
+        return Rollouts.parts(state, rollout).stream().filter(p -> p.full() && !p.unjudged(rollout.version()))
                 .map(RegionRollout::region)
                 .filter(region -> state.get(Table.TARGETS, Table.key(rollout.model(), region))
                         .filter(t -> RollbackTarget.of(state, t, rollout.version()).isEmpty()).isPresent())
@@ -127,17 +122,13 @@ final class Rollbacks {
                 : Optional.of(new Cause.Kept(rollout.model(), rollout.version(), stuck));
     }
 
-    static boolean served(RegistryState state, Rollout rollout) {
-        return state.all(Table.TARGETS, rollout.model() + "/").stream().anyMatch(t -> t.names(rollout.version()));
-    }
-
     private static Outcome aborted(DecisionContext context, Rollout rollout, Cause cause) {
         var story = new PendingEvents(context);
         closeRollbackVote(context.state(), rollout, cause).ifPresent(story::add);
         hurry(story, rollout, rollout.scope(), cause);
         List<Region> stuck = stuck(context.state(), rollout);
-        for (RegionRollout part : parts(context.state(), rollout)) {
-            boolean before = part.previous().equals(Optional.of(rollout.version()));
+        for (RegionRollout part : Rollouts.parts(context.state(), rollout)) {
+            boolean before = part.had(rollout.version());
             if (before || !part.serves() || stuck.contains(part.region())) {
                 Withdrawals.takeOut(story, rollout, part.region()::equals, cause);
             } else {
@@ -153,18 +144,18 @@ final class Rollbacks {
 
     /** Names the rollout that would still bring the aborted version to other regions. */
     private static Optional<Cause> waiting(RegistryState state, Rollout rollout) {
-        return RolloutReplacement.again(state, rollout).map(next -> brings(state, next));
+        return Rollouts.again(state, rollout).map(next -> brings(state, next));
     }
 
     private static Cause brings(RegistryState state, Rollout next) {
         return new Cause.AwaitsApproval(next.id(), next.version(),
-                parts(state, next).stream().filter(RegionRollout::open).map(RegionRollout::region).toList());
+                Rollouts.parts(state, next).stream().filter(RegionRollout::open).map(RegionRollout::region).toList());
     }
 
     /** Names the other regions that keep the aborted version: for want of another, or because an earlier rollout brought it. */
     private static List<Cause> earlier(RegistryState state, Rollout rollout, List<Region> stuck) {
         Predicate<Region> keeps = region -> RollbackTarget.keeps(state, rollout.model(), region, rollout.version());
-        Predicate<Region> earlier = region -> hasFromEarlier(state, rollout, region);
+        Predicate<Region> earlier = region -> Rollouts.hasFromEarlier(state, rollout, region);
         Function<Predicate<Region>, List<Region>> where = which -> serving(state, rollout,
                 which.and(region -> !stuck.contains(region)));
         return Stream.of(kept(rollout, where.apply(keeps.and(earlier.negate()))),
@@ -179,27 +170,17 @@ final class Rollbacks {
                 : Optional.of(new Cause.StillServed(rollout.model(), rollout.version(), regions, remedy));
     }
 
-    /** Whether the version leaves the region in steps and still has some of its users. */
-    static boolean leaving(RegistryState state, ModelName model, RegionRollout part) {
-        return part.phase() == RegionRollout.Phase.ROLLED_BACK && part.gradual()
-                && state.get(Table.TARGETS, Table.key(model, part.region())).filter(t -> !t.confirmed()).isPresent();
-    }
-
     /** Where the version leaves one of the regions in steps, it leaves at once. */
     static void hurry(PendingEvents story, Rollout rollout, List<Region> regions, Cause cause) {
-        parts(story.state(), rollout).stream()
-                .filter(p -> regions.contains(p.region()) && leaving(story.state(), rollout.model(), p))
+        Rollouts.parts(story.state(), rollout).stream()
+                .filter(p -> regions.contains(p.region()) && Rollouts.leaving(story.state(), rollout.model(), p))
                 .forEach(p -> story.add(new Event.RegionRolledBack(rollout.id(), p.region(),
                         p.recovery() == RegionRollout.Recovery.WATCHING, false, p.lastCheck(), cause)));
     }
 
-    static List<RegionRollout> parts(RegistryState state, Rollout rollout) {
-        return state.all(Table.REGION_ROLLOUTS, rollout.id() + "/");
-    }
-
     /** Every region goes back, for harm that one region reports of an earlier rollout. Regions that did not get the version by this one keep it. */
     static void withoutVote(PendingEvents story, Rollout rollout, Cause cause) {
-        Predicate<Region> earlier = region -> hasFromEarlier(story.state(), rollout, region);
+        Predicate<Region> earlier = region -> Rollouts.hasFromEarlier(story.state(), rollout, region);
         closeRollbackVote(story.state(), rollout, cause).ifPresent(story::add);
         Withdrawals.takeOut(story, rollout, earlier, cause);
         in(story, rollout, earlier.negate(),
@@ -208,14 +189,14 @@ final class Rollbacks {
 
     /** Some regions of the rollout go back for harm. It goes on in the others; without any it ends. */
     static void in(PendingEvents story, Rollout rollout, Predicate<Region> which, Cause cause) {
-        for (RegionRollout part : parts(story.state(), rollout)) {
-            boolean takesPart = part.phase() != RegionRollout.Phase.ROLLED_BACK;
+        for (RegionRollout part : Rollouts.parts(story.state(), rollout)) {
+            boolean takesPart = !part.left();
             if (which.test(part.region())
                     && (takesPart || returned(story, rollout, part))) {
                 story.addAll(Withdrawals.withdraw(story.state(), rollout, part, cause));
             }
         }
-        if (Withdrawals.allLeft(story.state(), rollout)) {
+        if (Rollouts.allLeft(story.state(), rollout)) {
             story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ROLLING_BACK, cause));
         }
     }
@@ -239,14 +220,8 @@ final class Rollbacks {
     /** Regions with a veto that have the version from an earlier rollout. They have no checks of it, so a person decides for all such regions. */
     static List<Region> earlierVetoes(RegistryState state, Rollout rollout, GlobalPolicy.RollbackVoteRules rules) {
         return serving(state, rollout,
-                region -> rules.veto().contains(region) && hasFromEarlier(state, rollout, region)
-                        && Regions.present(state, region));
-    }
-
-    /** Whether the version, if the region serves it, did not come by this rollout. */
-    static boolean hasFromEarlier(RegistryState state, Rollout rollout, Region region) {
-        return state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
-                .filter(p -> !p.previous().equals(Optional.of(rollout.version()))).isEmpty();
+                region -> rules.veto().contains(region) && Rollouts.hasFromEarlier(state, rollout, region)
+                        && Presence.present(state, region));
     }
 
     /** Names the regions that keep the version because of these vetoes. */
@@ -267,35 +242,9 @@ final class Rollbacks {
                         && RollbackTarget.of(state, t, rollout.version()).isEmpty())
                 .map(ServingTarget::region)
                 .filter(region -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
-                        .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).isEmpty())
+                        .filter(p -> !p.left()).isEmpty())
                 .toList();
         return cause.and(kept(rollout, kept));
-    }
-
-    /** The model's rollout whose version may still be taken back without ending anything else. */
-    static Optional<Rollout> running(RegistryState state, ModelName model) {
-        return latest(state, model).filter(r -> r.state().active() || r.state() == Rollout.State.MONITORING);
-    }
-
-    /** The model's newest rollout, whatever became of it. */
-    static Optional<Rollout> latest(RegistryState state, ModelName model) {
-        return state.get(Table.LATEST_ROLLOUTS, model.value())
-                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()));
-    }
-
-    /** The model's newest rollout whose version users got; without one the latest, which is still to bring it. */
-    static Optional<Rollout> newest(RegistryState state, ModelName model) {
-        Optional<Rollout> latest = latest(state, model);
-        return latest.filter(r -> reachedUsers(state, r)).or(() -> Index.rollouts(state, model)
-                .sorted(Comparator.comparing(Rollout::requestedAt).thenComparing(r -> r.id().value()).reversed())
-                .filter(r -> reachedUsers(state, r)).findFirst()).or(() -> latest);
-    }
-
-    /** Whether a region was to answer users with the version, and did not find it invalid before that. Copies of requests reach nobody. */
-    static boolean reachedUsers(RegistryState state, Rollout rollout) {
-        return parts(state, rollout).stream().filter(p -> !p.findings().contains(Finding.INVALID))
-                .anyMatch(p -> ModelPolicies.of(state, rollout, p).steps().stream().limit(p.step() + 1L)
-                        .anyMatch(s -> s.basisPoints() > 0 && !(s instanceof RegionPolicy.Step.Mirror)));
     }
 
     static Optional<Event> closeRollbackVote(RegistryState state, Rollout rollout, Cause cause) {

@@ -12,12 +12,10 @@ import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.ShortCauses;
 import io.althing.registry.Table;
-import io.althing.registry.TableScan;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -72,27 +70,19 @@ public final class RolloutEnd {
      */
     private static void unanswered(PendingEvents story, Rollout rollout) {
         boolean left = !rollout.state().analysed() && rollout.state() != Rollout.State.ABORTED
-                && Rollbacks.parts(story.state(), rollout).stream().noneMatch(RegionRollout::serves);
+                && Rollouts.parts(story.state(), rollout).stream().noneMatch(RegionRollout::serves);
         boolean decided = story.events().stream().anyMatch(
                 event -> (event instanceof Event.ModelRolledBack e && e.version().equals(rollout.version())
-                        && !Rollbacks.served(story.state(), rollout))
+                        && !Targets.named(story.state(), rollout))
                         || (event instanceof Event.VersionQuarantined q && q.version().equals(rollout.version())));
-        RollbackVoteDecisions.undecided(story.state(), rollout).filter(vote -> left && !decided)
+        Rollouts.undecidedVote(story.state(), rollout).filter(vote -> left && !decided)
                 .filter(_ -> !WellServed.onlySlower(story.state(), rollout))
-                .flatMap(vote -> failedIn(story.state(), rollout))
+                .flatMap(vote -> Rollouts.failedIn(story.state(), rollout))
                 .map(region -> new Cause.UndecidedHarm(region, rollout.id()))
                 .ifPresent(cause -> {
                     story.add(new Event.VersionQuarantined(rollout.model(), rollout.version(), cause));
                     RolloutReplacement.condemned(story, rollout.model(), rollout.version(), cause);
                 });
-    }
-
-    /** The region whose failed analysis opened one of the rollout's votes, if no vote has had a result since. */
-    static Optional<Region> failedIn(RegistryState state, Rollout rollout) {
-        return TableScan.of(state, Table.ROLLBACK_VOTES, "").filter(vote -> vote.rollout().equals(rollout.id()))
-                .sorted(Comparator.comparingLong(RollbackVote::revision).reversed())
-                .takeWhile(vote -> vote.result() == RollbackVote.Result.UNDECIDED)
-                .filter(vote -> vote.checkCounts().isPresent()).findFirst().flatMap(RollbackVote::opener);
     }
 
     private static Optional<RolloutId> concerned(RegistryState state, Event event) {
@@ -118,14 +108,14 @@ public final class RolloutEnd {
             return List.of();
         }
         Rollout rollout = found.get();
-        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
+        List<RegionRollout> parts = Rollouts.parts(state, rollout);
         return switch (rollout.state()) {
             case RUNNING, MONITORING -> done(state, rollout, parts);
-            case ROLLING_BACK -> unconfirmed(state, rollout).isEmpty()
+            case ROLLING_BACK -> Targets.unconfirmed(state, rollout).isEmpty()
                     ? moved(rollout, Rollout.State.ROLLED_BACK, new Cause.RollbackConfirmed().and(rollout.cause()))
                     : List.of();
             case ROLLED_BACK -> Recoveries.verdict(state, rollout, parts);
-            case PAUSED -> back(parts).size() == parts.size() && !RollbackVoteDecisions.isOpen(state, rollout)
+            case PAUSED -> back(parts).size() == parts.size() && !Rollouts.voting(state, rollout)
                     ? moved(rollout, Rollout.State.ROLLING_BACK, parts.getLast().cause())
                     : List.of();
             case AWAITING_APPROVAL, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> List.of();
@@ -160,13 +150,13 @@ public final class RolloutEnd {
     /** What regions need beside the time for a report: to see whether users recover, or to let a version leave in steps. */
     private static long window(RegistryState state, Rollout rollout) {
         return rollout.state() != Rollout.State.ROLLED_BACK
-                ? Rollbacks.parts(state, rollout).stream()
-                        .filter(p -> Rollbacks.leaving(state, rollout.model(), p))
+                ? Rollouts.parts(state, rollout).stream()
+                        .filter(p -> Rollouts.leaving(state, rollout.model(), p))
                         .map(p -> ModelPolicies.of(state, rollout, p))
                         .mapToLong(policy -> policy.analysis().intervalMillis()
                                 * policy.rollback().minor().stream().filter(share -> share > 0).count())
                         .max().orElse(0)
-                : Rollbacks.parts(state, rollout).stream()
+                : Rollouts.parts(state, rollout).stream()
                         .filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING)
                         .mapToLong(p -> ModelPolicies.of(state, rollout, p).rollback().recoveryWindowMillis()).max()
                         .orElse(0);
@@ -174,11 +164,11 @@ public final class RolloutEnd {
 
     /** The regions whose reports are all that the rollout waits for. */
     static List<Region> silent(RegistryState state, Rollout rollout) {
-        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
+        List<RegionRollout> parts = Rollouts.parts(state, rollout);
         return switch (rollout.state()) {
             case RUNNING, MONITORING -> parts.stream().anyMatch(RegionRollout::open)
-                    || RollbackVoteDecisions.isOpen(state, rollout) ? List.of() : awaited(state, rollout, parts);
-            case ROLLING_BACK -> unconfirmed(state, rollout);
+                    || Rollouts.voting(state, rollout) ? List.of() : awaited(state, rollout, parts);
+            case ROLLING_BACK -> Targets.unconfirmed(state, rollout);
             case ROLLED_BACK -> parts.stream().filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING)
                     .map(RegionRollout::region).toList();
             case AWAITING_APPROVAL, PAUSED, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> List.of();
@@ -198,7 +188,7 @@ public final class RolloutEnd {
                 context.state().get(Table.TARGETS, Table.key(rollout.model(), region)).flatMap(ServingTarget::fault)))
                 .toList();
         return switch (rollout.state()) {
-            case RUNNING, MONITORING -> Rollbacks.parts(context.state(), rollout).stream()
+            case RUNNING, MONITORING -> Rollouts.parts(context.state(), rollout).stream()
                     .anyMatch(p -> p.full() && silent.contains(p.region())
                             && Silence.allowed(context.state(), rollout, p))
                                     ? List.of(new Event.ReportsAwaited(id,
@@ -216,26 +206,26 @@ public final class RolloutEnd {
      * If that leaves no region with the version, the rollout is rolled back like any other.
      */
     private static List<Event> without(DecisionContext context, Rollout rollout, List<Region> silent) {
-        List<RegionRollout> gone = back(Rollbacks.parts(context.state(), rollout)).stream()
+        List<RegionRollout> gone = back(Rollouts.parts(context.state(), rollout)).stream()
                 .filter(p -> silent.contains(p.region())).toList();
         List<Region> again = silent.stream().filter(region -> gone.stream().noneMatch(p -> p.region().equals(region)))
                 .filter(region -> !RollbackTarget.keeps(context.state(), rollout.model(), region, rollout.version()))
-                .filter(region -> !Rollbacks.hasFromEarlier(context.state(), rollout, region))
+                .filter(region -> !Rollouts.hasFromEarlier(context.state(), rollout, region))
                 .filter(region -> context.state().get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
-                        .filter(p -> !p.compares() && RegionExit.switched(context.state(), rollout, p)).isEmpty())
+                        .filter(p -> !p.compares() && Targets.switched(context.state(), rollout, p)).isEmpty())
                 .toList();
         Cause cause = new Cause.NotConfirmedInTime(silent)
                 .and(gone.stream().map(p -> new Cause.Left(p.region(), ShortCauses.of(p.cause(), 100))).toList())
                 .and(Optional.of(new Cause.MayTryAgain(rollout.model(), rollout.version(), again))
                         .filter(_ -> !again.isEmpty()));
         var story = new PendingEvents(context);
-        List<RegionRollout> promoted = Rollbacks.parts(context.state(), rollout).stream()
+        List<RegionRollout> promoted = Rollouts.parts(context.state(), rollout).stream()
                 .filter(RegionRollout::full).toList();
         promoted.stream().filter(p -> again.contains(p.region()) && !p.unjudged(rollout.version()))
                 .forEach(p -> story.addAll(
                         Withdrawals.withdraw(context.state(), rollout, p, cause)));
         boolean served = promoted.stream().anyMatch(p -> !silent.contains(p.region()));
-        List<RegionRollout> left = Rollbacks.parts(story.state(), rollout);
+        List<RegionRollout> left = Rollouts.parts(story.state(), rollout);
         if (back(left).size() < left.size() && !monitored(left)) {
             story.addAll(moved(rollout, served ? Rollout.State.SUCCEEDED_PARTLY : Rollout.State.ESCALATED, cause));
         }
@@ -248,7 +238,7 @@ public final class RolloutEnd {
 
     /** Success is what regions confirmed, not what was decided. */
     private static List<Event> done(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        if (RollbackVoteDecisions.isOpen(state, rollout)) {
+        if (Rollouts.voting(state, rollout)) {
             return List.of();
         }
         if (parts.stream().anyMatch(RegionRollout::open)) {
@@ -266,7 +256,7 @@ public final class RolloutEnd {
                     ? List.of()
                     : moved(rollout, Rollout.State.MONITORING, new Cause.HasAllTraffic(rollout.version()));
         }
-        List<Region> silent = unconfirmed(state, rollout).stream()
+        List<Region> silent = Targets.unconfirmed(state, rollout).stream()
                 .filter(r -> back.stream().noneMatch(p -> p.region().equals(r))).toList();
         if (!silent.isEmpty()) {
             return Stream.concat(moved(rollout,
@@ -281,8 +271,8 @@ public final class RolloutEnd {
             return Stream.concat(moved(rollout, Rollout.State.SUCCEEDED_PARTLY, cause).stream(),
                     RegionExit.cleared(state, rollout, List.of())).toList();
         }
-        List<Region> held = Regions.all(state).stream()
-                .filter(r -> !rollout.scope().contains(r) && !Regions.takesPart(state, r)).toList();
+        List<Region> held = Presence.all(state).stream()
+                .filter(r -> !rollout.scope().contains(r) && !Presence.takesPart(state, r)).toList();
         var cause = new Cause.Confirmed(rollout.version(), held);
         return Stream.concat(moved(rollout, Rollout.State.SUCCEEDED, cause).stream(), cleared(state, rollout, cause))
                 .toList();
@@ -309,31 +299,19 @@ public final class RolloutEnd {
     }
 
     static List<RegionRollout> back(List<RegionRollout> parts) {
-        return parts.stream().filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK).toList();
+        return parts.stream().filter(RegionRollout::left).toList();
     }
 
     private static boolean monitored(List<RegionRollout> parts) {
-        return parts.stream().anyMatch(p -> p.phase() == RegionRollout.Phase.MONITORING);
+        return parts.stream().anyMatch(RegionRollout::monitoring);
     }
 
     /** Whose reports a rollout needs now: while some regions compare the version, those alone, later all. */
     private static List<Region> awaited(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        List<Region> comparing = parts.stream().filter(p -> p.phase() == RegionRollout.Phase.MONITORING)
+        List<Region> comparing = parts.stream().filter(RegionRollout::monitoring)
                 .map(RegionRollout::region).toList();
-        return unconfirmed(state, rollout).stream().filter(r -> comparing.isEmpty() || comparing.contains(r))
-                .filter(r -> Regions.present(state, r) && !RegionExit.waived(state, rollout.id(), r)).toList();
-    }
-
-    /** The regions of the rollout that have not said yet that they serve what they should; during a rollback also others that may still serve its version. */
-    static List<Region> unconfirmed(RegistryState state, Rollout rollout) {
-        boolean back = rollout.state() == Rollout.State.ROLLING_BACK;
-        Stream<Region> own = rollout.scope().stream().filter(r -> state
-                .get(Table.TARGETS, Table.key(rollout.model(), r)).filter(t -> !t.confirmed()).isPresent());
-        Stream<Region> others = back
-                ? state.all(Table.TARGETS, rollout.model() + "/").stream()
-                        .filter(t -> Regions.lingering(state, t).contains(rollout.version())).map(ServingTarget::region)
-                : Stream.empty();
-        return Stream.concat(own, others).distinct().toList();
+        return Targets.unconfirmed(state, rollout).stream().filter(r -> comparing.isEmpty() || comparing.contains(r))
+                .filter(r -> Presence.present(state, r) && !Rollouts.waived(state, rollout.id(), r)).toList();
     }
 
     /** The regions, each with what it cannot serve. */

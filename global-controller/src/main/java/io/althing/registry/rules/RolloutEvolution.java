@@ -93,19 +93,19 @@ final class RolloutEvolution {
 
     /** Whether the rollout ended for want of approvals: whoever aborts or rejects one takes every region out of it. */
     private static boolean expired(Draft draft, Rollout rollout) {
-        return Rollbacks.parts(draft, rollout).stream().anyMatch(p -> p.phase() == RegionRollout.Phase.WAITING);
+        return Rollouts.parts(draft, rollout).stream().anyMatch(RegionRollout::waiting);
     }
 
     /** People stopped the version: regions do not return to it, but for those in which it had served well before. */
     private static void aborted(Draft draft, Rollout rollout) {
-        Leftovers.stopped(draft, rollout.model(), rollout.version(), Rollbacks.parts(draft, rollout).stream()
-                .filter(p -> p.step() >= 0 && !p.previous().equals(Optional.of(rollout.version())))
+        Leftovers.stopped(draft, rollout.model(), rollout.version(), Rollouts.parts(draft, rollout).stream()
+                .filter(p -> p.begun() && !p.had(rollout.version()))
                 .map(RegionRollout::region).toList());
-        retired(draft, rollout.model(), rollout.version(), Rollbacks.parts(draft, rollout).stream()
-                .filter(p -> !p.previous().equals(Optional.of(rollout.version()))
-                        || p.step() < 0)
+        retired(draft, rollout.model(), rollout.version(), Rollouts.parts(draft, rollout).stream()
+                .filter(p -> !p.had(rollout.version())
+                        || !p.begun())
                 .filter(p -> !keeps(draft, rollout, p) && !WellServed.before(draft, rollout, p.region()))
-                .filter(p -> p.step() >= 0 || (p.phase() == RegionRollout.Phase.ROLLED_BACK
+                .filter(p -> p.begun() || (p.left()
                         && RollbackTarget.besides(draft, rollout.model(), p.region(), rollout.version())))
                 .map(RegionRollout::region).toList());
     }
@@ -124,7 +124,7 @@ final class RolloutEvolution {
     /** Takes the place of the rollout before. What regions serve may have changed while it waited for approvals. */
     private static void starts(Draft draft, Rollout rollout, Applied at) {
         draft.put(Table.LATEST_ROLLOUTS, rollout.model().value(), new ActiveRollout(rollout.model(), rollout.id()));
-        Rollbacks.parts(draft, rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
+        Rollouts.parts(draft, rollout).stream().filter(RegionRollout::waiting)
                 .forEach(p -> draft.put(Table.REGION_ROLLOUTS, Table.key(rollout.id(), p.region()),
                         RegionRollout.waiting(rollout.id(), p.region(),
                                 draft.get(Table.TARGETS, Table.key(rollout.model(), p.region()))
@@ -185,7 +185,7 @@ final class RolloutEvolution {
         if (e.finding() == Finding.INVALID) {
             draft.get(Table.ROLLOUTS, e.rollout().value())
                     .filter(r -> draft.get(Table.REGION_ROLLOUTS, Table.key(r.id(), e.region()))
-                            .filter(p -> p.previous().equals(Optional.of(r.version()))).isEmpty())
+                            .filter(p -> p.had(r.version())).isEmpty())
                     .ifPresent(r -> retired(draft, r.model(), r.version(), List.of(e.region())));
         }
     }
@@ -201,7 +201,7 @@ final class RolloutEvolution {
         draft.put(Table.TARGETS, key,
                 before.aimed(e.stable(), e.canary(), at.index()).with(Additions.after(draft, before, e)));
         Leftovers.targetChanged(draft, before, e);
-        e.stable().ifPresent(stable -> Rollbacks.latest(draft, e.model())
+        e.stable().ifPresent(stable -> Rollouts.latest(draft, e.model())
                 .flatMap(r -> draft.get(Table.REGION_ROLLOUTS, Table.key(r.id(), e.region())))
                 .filter(p -> (p.open() || p.compares()) && !p.previous().equals(e.stable()))
                 .ifPresent(p -> part(draft, p.rollout(), e.region(), old -> old.beside(stable, at.index()))));
@@ -217,7 +217,7 @@ final class RolloutEvolution {
         boolean served = draft.get(Table.TARGETS, key).flatMap(ServingTarget::actual)
                 .filter(actual -> actual.answersWith(e.version())).isPresent();
         if (!served) {
-            Rollbacks.latest(draft, e.model()).filter(r -> r.version().equals(e.version()))
+            Rollouts.latest(draft, e.model()).filter(r -> r.version().equals(e.version()))
                     .ifPresent(r -> part(draft, r.id(), e.region(), p -> p.findings().contains(Finding.INVALID)
                             ? p
                             : p.found(Finding.INVALID, at.index())));
@@ -229,8 +229,8 @@ final class RolloutEvolution {
         Optional<VersionId> version = Optional.of(e.version());
         return draft.get(Table.TARGETS, Table.key(e.model(), e.region())).filter(t -> t.stable().equals(version))
                 .flatMap(ServingTarget::actual).flatMap(ServingTarget.Actual::stable).equals(version)
-                && Rollbacks.running(draft, e.model()).filter(r -> r.version().equals(e.version()))
-                        .filter(r -> !Rollbacks.hasFromEarlier(draft, r, e.region())).isEmpty();
+                && Rollouts.running(draft, e.model()).filter(r -> r.version().equals(e.version()))
+                        .filter(r -> !Rollouts.hasFromEarlier(draft, r, e.region())).isEmpty();
     }
 
     static void actual(Draft draft, Event.ActualReported e, Applied at) {
@@ -245,7 +245,7 @@ final class RolloutEvolution {
         Optional<Served> before = draft.get(Table.SERVED, key);
         long first = before.map(Served::firstIndex).orElse(at.index());
         Optional<RolloutId> broughtBy = before.filter(row -> !row.retired()).map(Served::broughtBy)
-                .orElseGet(() -> Rollbacks.running(draft, model).filter(r -> r.version().equals(version))
+                .orElseGet(() -> Rollouts.running(draft, model).filter(r -> r.version().equals(version))
                         .map(Rollout::id));
         draft.put(Table.SERVED, key, new Served(model, region, version, first, at.index(), false, broughtBy));
         if (before.isEmpty()) {
@@ -279,7 +279,7 @@ final class RolloutEvolution {
                         Served::retire));
         draft.get(Table.ROLLOUTS, e.rollout().value()).map(Rollout::model)
                 .filter(model -> draft.get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), e.region()))
-                        .filter(part -> Withdrawals.leftWithNothing(model, part)).isPresent())
+                        .filter(part -> Rollouts.leftWithNothing(model, part)).isPresent())
                 .ifPresent(model -> Leftovers.emptied(draft, model, e.region()));
     }
 
@@ -287,7 +287,7 @@ final class RolloutEvolution {
     private static boolean failedThere(Draft draft, Event.RegionRolledBack e) {
         return draft
                 .get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), e.region()))
-                .filter(part -> LateVerdict.heard(part)).isPresent();
+                .filter(part -> Rollouts.foundHarm(part)).isPresent();
     }
 
     /** Users who did not recover are no better for another word on the same rollback. */
@@ -327,8 +327,8 @@ final class RolloutEvolution {
     static void voted(Draft draft, Event.VoteCast e) {
         Region region = e.vote().region();
         draft.put(Table.VOTES, Table.key(e.vote().rollbackVote(), region), e.vote());
-        RolloutSteps.place(draft, e.rollout(), region).filter(place -> LateVerdict.heard(place.part()))
-                .map(RolloutSteps.Place::rollout)
+        Place.of(draft, e.rollout(), region).filter(place -> Rollouts.foundHarm(place.part()))
+                .map(Place::rollout)
                 .filter(r -> WellServed.before(draft, r, region) && !WellServed.outlasts(draft, r, region))
                 .ifPresent(r -> retired(draft, r.model(), r.version(), List.of(region)));
     }

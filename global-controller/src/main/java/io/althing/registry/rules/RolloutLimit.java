@@ -5,6 +5,7 @@ import io.althing.registry.Freeze;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.values.ModelName;
@@ -12,7 +13,6 @@ import io.althing.registry.values.Region;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,7 +22,7 @@ final class RolloutLimit {
     /** So many may run before any policies are agreed. Only first versions can then, and no agent analyses those. */
     private static final int FIRST_VERSIONS = 100;
     /** So many rollouts may wait for a freeze beyond the limit. Every plan reads them, and a validation loads their versions. */
-    private static final int MOST_FROZEN = 20;
+    static final int MOST_FROZEN = 20;
 
     private RolloutLimit() {}
 
@@ -83,73 +83,33 @@ final class RolloutLimit {
     private static boolean heldByFreeze(DecisionContext context, Rollout rollout) {
         var now = new Clock(context.at().time(), context.agreed());
         return frozen(context, rollout)
-                && !rules(context.state(), rollout, now).anyMatch(RULE::equals);
+                && waits(context.state(), rollout, now).noneMatch(Wait.Room.class::isInstance);
     }
 
     /** What the regions that lack the version wait for. */
-    private static Stream<String> rules(RegistryState state, Rollout rollout, Clock now) {
-        return Rollbacks.parts(state, rollout).stream()
-                .filter(part -> !part.previous().equals(Optional.of(rollout.version())))
-                .flatMap(part -> StepGates.next(state, rollout.id(), part.region(), now).stream())
-                .map(StepGates.Wait::rule);
+    static Stream<Wait> waits(RegistryState state, Rollout rollout, Clock now) {
+        return Rollouts.parts(state, rollout).stream().filter(part -> !part.had(rollout.version()))
+                .flatMap(part -> StepGates.next(state, rollout.id(), part.region(), now).stream());
     }
 
-    private static boolean frozen(DecisionContext context, Rollout rollout) {
+    static boolean frozen(DecisionContext context, Rollout rollout) {
         return frozen(context.state(), rollout, context.at().time());
     }
 
-    private static boolean frozen(RegistryState state, Rollout rollout, Instant at) {
-        return Rollbacks.parts(state, rollout).stream()
+    static boolean frozen(RegistryState state, Rollout rollout, Instant at) {
+        return Rollouts.parts(state, rollout).stream()
                 .anyMatch(part -> Freezes.holding(state, rollout, part, at).isPresent());
     }
 
-    /** The wait for room, also behind a freeze or a window, with the rollouts that take it. For people only. */
-    static Optional<StepGates.Wait> told(RegistryState state, Rollout rollout, StepGates.Wait wait, Instant at) {
-        if (!Set.of(RULE, StepGates.FROZEN, StepGates.WINDOW).contains(wait.rule())) {
-            return Optional.empty();
-        }
-        return wait(state, rollout).map(_ -> new StepGates.Wait(wait.rule(), wait.rule().equals(RULE)
-                ? room(state, rollout, at)
-                : wait.detail() + "; as of now it then " + room(state, rollout, at)));
-    }
-
-    private static String room(RegistryState state, Rollout waiting, Instant at) {
-        List<Rollout> begun = approved(state).filter(rollout -> begun(state, rollout)).toList();
-        List<Rollout> ahead = approved(state).takeWhile(rollout -> !rollout.id().equals(waiting.id()))
-                .filter(rollout -> !begun(state, rollout) && (held(state, waiting, at) || !held(state, rollout, at)))
-                .toList();
-        return "waits for room: maxConcurrentRollouts is " + most(state) + ", and the rollouts of "
-                + names(state, begun, at)
-                + " have begun. Raise that limit in the global policy, or wait for their end; an abort makes room too, but"
-                + " undoes their promotions. Waiting rollouts begin in the order of their models' names"
-                + (ahead.isEmpty() ? "" : ", so " + names(state, ahead, at) + " may take the room first");
-    }
-
-    /** Whether a pause or a freeze would hold it even if there were room. */
-    private static boolean held(RegistryState state, Rollout rollout, Instant at) {
-        return rollout.state() == Rollout.State.PAUSED || (frozen(state, rollout, at)
-                && rules(state, rollout, StepGates.clock(state, at))
-                        .allMatch(Set.of(StepGates.FROZEN, "wave", "requires", "unjudged", "finished-here")::contains));
-    }
-
-    private static String names(RegistryState state, List<Rollout> rollouts, Instant at) {
-        return rollouts.stream().limit(MOST_FROZEN)
-                .map(rollout -> rollout.model() + (frozen(state, rollout, at) ? " (frozen)" : "")
-                        + (rollout.state() == Rollout.State.PAUSED ? " (paused)" : ""))
-                .collect(Collectors.joining(", ")) + (rollouts.size() > MOST_FROZEN ? " and others" : "");
-    }
-
     /** More rollouts than the limit may be due when a freeze ends, so a rollout's first step waits for room. */
-    static Optional<StepGates.Wait> wait(RegistryState state, Rollout rollout) {
+    static Optional<Wait> wait(RegistryState state, Rollout rollout) {
         if (begun(state, rollout)) {
             return Optional.empty();
         }
         long running = approved(state).filter(other -> begun(state, other)).count();
         return running < most(state)
                 ? Optional.empty()
-                : StepGates.wait(RULE,
-                        "waits for one of `althing rollout list --active` to end, since maxConcurrentRollouts is "
-                                + most(state));
+                : Optional.of(new Wait.Room(most(state)));
     }
 
     private static long frozenBeforeFirstStep(DecisionContext context) {
@@ -160,19 +120,19 @@ final class RolloutLimit {
         return !begun(context.state(), rollout) && heldByFreeze(context, rollout);
     }
 
-    private static Stream<Rollout> approved(RegistryState state) {
+    static Stream<Rollout> approved(RegistryState state) {
         return state.all(Table.ACTIVE_ROLLOUTS, "").stream()
                 .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()).stream())
                 .filter(rollout -> rollout.state() != Rollout.State.AWAITING_APPROVAL);
     }
 
     /** A region that had the version before takes its step even in a freeze, since that moves no user. */
-    private static boolean begun(RegistryState state, Rollout rollout) {
-        return Rollbacks.parts(state, rollout).stream().anyMatch(
-                part -> part.step() >= 0 && !part.previous().equals(Optional.of(rollout.version())));
+    static boolean begun(RegistryState state, Rollout rollout) {
+        return Rollouts.parts(state, rollout).stream().anyMatch(
+                part -> part.begun() && !part.had(rollout.version()));
     }
 
-    private static int most(RegistryState state) {
+    static int most(RegistryState state) {
         long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
         return active == 0
                 ? FIRST_VERSIONS

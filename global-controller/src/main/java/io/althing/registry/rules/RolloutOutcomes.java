@@ -15,8 +15,8 @@ public final class RolloutOutcomes {
     private RolloutOutcomes() {}
 
     public static RolloutOutcome of(RegistryState state, Rollout rollout) {
-        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
-        boolean voting = RollbackVoteDecisions.isOpen(state, rollout);
+        List<RegionRollout> parts = Rollouts.parts(state, rollout);
+        boolean voting = Rollouts.voting(state, rollout);
         return switch (rollout.state()) {
             case AWAITING_APPROVAL -> pending(Kind.APPROVAL, List.of());
             case PAUSED -> pending(Kind.PERSON, List.of());
@@ -28,7 +28,7 @@ public final class RolloutOutcomes {
             }
             case RUNNING -> voting ? pending(Kind.VOTE, List.of()) : running(state, rollout, parts);
             case SUCCEEDED -> ended(Result.SUCCEEDED);
-            case ROLLING_BACK -> awaiting(Result.FAILED, Kind.ROLLBACK, RolloutEnd.unconfirmed(state, rollout));
+            case ROLLING_BACK -> awaiting(Result.FAILED, Kind.ROLLBACK, Targets.unconfirmed(state, rollout));
             case ROLLED_BACK -> rollout.ended(parts)
                     ? ended(Result.FAILED)
                     : awaiting(Result.FAILED, Kind.RECOVERY, RolloutEnd.silent(state, rollout));
@@ -45,7 +45,7 @@ public final class RolloutOutcomes {
 
     /** A monitoring begins without the confirmation of regions that do not monitor. One that has seen the version fail must confirm that it answers. */
     private static RolloutOutcome monitoring(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        List<Region> unconfirmed = RolloutEnd.unconfirmed(state, rollout);
+        List<Region> unconfirmed = Targets.unconfirmed(state, rollout);
         List<Region> awaited = parts.stream()
                 .filter(part -> unconfirmed.contains(part.region()) || InconclusiveDecisions.inMonitoring(state, part)
                         || (part.compares() && AgentLeases.rolledBack(state, part.region(), rollout.id()).isPresent()))

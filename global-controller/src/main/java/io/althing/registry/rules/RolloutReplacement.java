@@ -34,65 +34,34 @@ final class RolloutReplacement {
                         || rollout.state() == Rollout.State.MONITORING);
     }
 
-    /** Whether the rollout is not the model's latest one yet, because it waited for approvals beside that. */
-    static boolean isBeside(RegistryState state, Rollout rollout) {
-        return state.get(Table.LATEST_ROLLOUTS, rollout.model().value())
-                .filter(latest -> !latest.rollout().equals(rollout.id())).isPresent();
-    }
-
-    /** The model's rollout that waits for approvals beside the latest one. */
-    static Optional<Rollout> beside(RegistryState state, ModelName model) {
-        return state.get(Table.ACTIVE_ROLLOUTS, model.value())
-                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()))
-                .filter(rollout -> isBeside(state, rollout));
-    }
-
-    /** The rollout of this version that waits for approvals beside the model's latest one. */
-    static Optional<Rollout> beside(RegistryState state, ModelName model, VersionId version) {
-        return beside(state, model).filter(rollout -> rollout.version().equals(version));
-    }
-
     /** Some regions leave a rollout that waits for approvals; without any others it ends. */
     static void leave(PendingEvents story, Rollout beside, Predicate<Region> which, Cause cause) {
         Withdrawals.takeOut(story, beside, which, cause);
-        if (Withdrawals.allLeft(story.state(), beside)) {
+        if (Rollouts.allLeft(story.state(), beside)) {
             story.add(new Event.RolloutMoved(beside.id(), Rollout.State.ABORTED, cause));
         }
     }
 
     /** Regions that are taken out of a rollout also leave the next one of its version, or an approval would bring that back to them. */
     static void withdraw(PendingEvents story, Rollout rollout, List<Region> regions, Cause cause) {
-        again(story.state(), rollout).ifPresent(next -> leave(story, next, regions::contains, cause));
-    }
-
-    /** Another rollout of the same version that waits for approvals. */
-    static Optional<Rollout> again(RegistryState state, Rollout rollout) {
-        return beside(state, rollout.model(), rollout.version())
-                .filter(next -> !next.id().equals(rollout.id()));
+        Rollouts.again(story.state(), rollout).ifPresent(next -> leave(story, next, regions::contains, cause));
     }
 
     /** A version that failed is brought to nobody by an approval that comes later. */
     static void condemned(PendingEvents story, ModelName model, VersionId version, Cause cause) {
-        awaiting(story.state(), model, version).ifPresent(r -> leave(story, r, region -> true, cause));
-    }
-
-    /** The version's rollout that waits for approvals, beside another or not. */
-    static Optional<Rollout> awaiting(RegistryState state, ModelName model, VersionId version) {
-        return state.get(Table.ACTIVE_ROLLOUTS, model.value())
-                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()))
-                .filter(r -> r.version().equals(version) && r.state() == Rollout.State.AWAITING_APPROVAL);
+        Rollouts.awaiting(story.state(), model, version).ifPresent(r -> leave(story, r, region -> true, cause));
     }
 
     /** The regions that still compare the rollout's version, go back from it, or watch their users. */
     static List<Region> watched(RegistryState state, Rollout rollout) {
         return switch (rollout.state()) {
-            case ROLLING_BACK -> RolloutEnd.unconfirmed(state, rollout);
-            case MONITORING, ROLLED_BACK -> Rollbacks.parts(state, rollout).stream()
-                    .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
+            case ROLLING_BACK -> Targets.unconfirmed(state, rollout);
+            case MONITORING, ROLLED_BACK -> Rollouts.parts(state, rollout).stream()
+                    .filter(p -> p.monitoring()
                             || p.recovery() == RegionRollout.Recovery.WATCHING || promoting(state, rollout, p))
                     .map(RegionRollout::region).toList();
-            case SUCCEEDED_PARTLY, ESCALATED, ABORTED -> Rollbacks.parts(state, rollout).stream()
-                    .filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING && Regions.present(state, p.region()))
+            case SUCCEEDED_PARTLY, ESCALATED, ABORTED -> Rollouts.parts(state, rollout).stream()
+                    .filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING && Presence.present(state, p.region()))
                     .map(RegionRollout::region).toList();
             case AWAITING_APPROVAL, RUNNING, PAUSED, SUCCEEDED, RECOVERED -> List.of();
         };
@@ -117,7 +86,7 @@ final class RolloutReplacement {
                     + " any more, so nothing can be compared with " + next.version()
                     + ". Request it again: althing rollout abort " + next.id()));
         }
-        return former.filter(r -> RollbackVoteDecisions.isOpen(context.state(), r)).map(RolloutReplacement::voting)
+        return former.filter(r -> Rollouts.voting(context.state(), r)).map(RolloutReplacement::voting)
                 .or(() -> former.filter(r -> r.state().active()).map(r -> inFlight(context, next.model(), r.id())))
                 .or(() -> former.flatMap(r -> AgentLeases.rolledBackIn(context.state(), r)))
                 .or(() -> monitoringGoesOn(context, next.model()));
@@ -131,8 +100,8 @@ final class RolloutReplacement {
     /** Refuses the model's next rollout while a region has asked in the monitoring of the one before. */
     static Optional<Outcome> monitoringAsked(DecisionContext context, ModelName model) {
         RegistryState state = context.state();
-        return Rollbacks.running(state, model).filter(r -> r.state() == Rollout.State.MONITORING)
-                .filter(r -> Rollbacks.parts(state, r).stream()
+        return Rollouts.running(state, model).filter(r -> r.state() == Rollout.State.MONITORING)
+                .filter(r -> Rollouts.parts(state, r).stream()
                         .anyMatch(part -> InconclusiveDecisions.inMonitoring(state, part)))
                 .map(r -> inFlight(context, model, r.id()));
     }
@@ -150,11 +119,11 @@ final class RolloutReplacement {
     }
 
     private static String lossByAbort(RegistryState state, Rollout rollout) {
-        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
+        List<RegionRollout> parts = Rollouts.parts(state, rollout);
         String promoted = names(parts.stream().filter(RegionRollout::full)
-                .filter(part -> !part.previous().equals(Optional.of(rollout.version()))));
+                .filter(part -> !part.had(rollout.version())));
         String waiting = names(
-                parts.stream().filter(part -> !part.full() && part.phase() != RegionRollout.Phase.ROLLED_BACK));
+                parts.stream().filter(part -> !part.full() && !part.left()));
         Optional<String> resume = Optional.of("althing rollout resume " + rollout.id())
                 .filter(command -> rollout.state() == Rollout.State.PAUSED);
         if (waiting.isEmpty() && !promoted.isEmpty() && rollout.state() != Rollout.State.ROLLING_BACK) {
@@ -175,15 +144,15 @@ final class RolloutReplacement {
 
     /** Ends the monitoring of the rollout before, whose version is the stable one from then on, and the watch over its users. */
     static void begin(PendingEvents story, DecisionContext context, ModelName model, RolloutId next) {
-        Rollbacks.running(context.state(), model).filter(r -> r.state() == Rollout.State.MONITORING)
+        Rollouts.running(context.state(), model).filter(r -> r.state() == Rollout.State.MONITORING)
                 .ifPresent(former -> monitored(story, context, former, next));
         story.addAll(unwatched(story.state(), model, next));
     }
 
     private static void monitored(PendingEvents story, DecisionContext context, Rollout former, RolloutId next) {
-        Rollbacks.parts(context.state(), former).stream().filter(p -> p.phase() == RegionRollout.Phase.MONITORING)
+        Rollouts.parts(context.state(), former).stream().filter(RegionRollout::monitoring)
                 .forEach(part -> story.addAll(RolloutSteps.monitored(former, part)));
-        List<RegionRollout> left = Rollbacks.parts(story.state(), former).stream().filter(p -> !p.full()).toList();
+        List<RegionRollout> left = Rollouts.parts(story.state(), former).stream().filter(p -> !p.full()).toList();
         boolean everywhere = left.isEmpty();
         Cause cause = new Cause.MonitoringReplaced(next).and(everywhere
                 ? List.of()
@@ -203,10 +172,10 @@ final class RolloutReplacement {
         state.get(Table.LATEST_ROLLOUTS, model.value()).filter(latest -> !latest.rollout().equals(next))
                 .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value())).ifPresent(former -> {
                     var cause = new Cause.RecoveryCutShort(next, List.of());
-                    List<RegionRollout> watching = Rollbacks.parts(state, former).stream()
+                    List<RegionRollout> watching = Rollouts.parts(state, former).stream()
                             .filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING).toList();
                     List<Region> silent = former.state() == Rollout.State.ROLLING_BACK
-                            ? RolloutEnd.unconfirmed(state, former)
+                            ? Targets.unconfirmed(state, former)
                             : List.of();
                     watching.forEach(
                             p -> events.add(new Event.RegionRecovery(former.id(), p.region(), false, cause,

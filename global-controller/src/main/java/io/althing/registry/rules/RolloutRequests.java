@@ -3,7 +3,6 @@ package io.althing.registry.rules;
 import io.althing.registry.ActiveRollout;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegionRecord;
-import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
@@ -37,7 +36,7 @@ final class RolloutRequests {
         if (lacks.isPresent()) {
             return DecisionContext.invalid("version", command.version(), lacks.get());
         }
-        List<Region> present = context.presentRegions().stream().filter(r -> Regions.takesPart(context.state(), r))
+        List<Region> present = context.presentRegions().stream().filter(r -> Presence.takesPart(context.state(), r))
                 .toList();
         Optional<String> held = context.regions().stream()
                 .filter(r -> r.paused() && (present.isEmpty() || command.regions().contains(r.region())))
@@ -52,9 +51,9 @@ final class RolloutRequests {
         List<Region> scope = command.regions().isEmpty()
                 ? present
                 : command.regions().stream().sorted().distinct().toList();
-        Optional<Rollout> former = Rollbacks.running(context.state(), command.model())
+        Optional<Rollout> former = Rollouts.running(context.state(), command.model())
                 .filter(r -> r.state() == Rollout.State.MONITORING);
-        if (former.filter(r -> RollbackVoteDecisions.isOpen(context.state(), r)).isPresent()) {
+        if (former.filter(r -> Rollouts.voting(context.state(), r)).isPresent()) {
             return RolloutReplacement.voting(former.get());
         }
         Optional<Outcome> rolledBack = former.flatMap(r -> AgentLeases.rolledBackIn(context.state(), r));
@@ -127,11 +126,11 @@ final class RolloutRequests {
             RegionPolicy.Gates gates) {
         boolean has = context.state().get(Table.TARGETS, Table.key(command.model(), region))
                 .filter(t -> t.names(command.version())).isPresent();
-        return Rollbacks.running(context.state(), command.model())
+        return Rollouts.running(context.state(), command.model())
                 .filter(r -> !has
                         && r.version().equals(command.version()))
-                .stream().flatMap(r -> Rollbacks.parts(context.state(), r).stream())
-                .filter(p -> p.phase() == RegionRollout.Phase.MONITORING
+                .stream().flatMap(r -> Rollouts.parts(context.state(), r).stream())
+                .filter(p -> p.monitoring()
                         && gates.requiresMonitored().contains(p.region()))
                 .findFirst()
                 .map(p -> region + "'s policy requires that " + p.region() + " has monitored " + command.version()
@@ -144,7 +143,7 @@ final class RolloutRequests {
             List<Region> scope,
             Region region, RegionPolicy.Gates gates) {
         for (Region first : gates.requires().stream()
-                .filter(r -> !scope.contains(r) && Regions.present(context.state(), r)).toList()) {
+                .filter(r -> !scope.contains(r) && Presence.present(context.state(), r)).toList()) {
             boolean monitored = gates.requiresMonitored().contains(first);
             if (outside(context, command, scope).stream().filter(t -> t.region().equals(first))
                     .filter(t -> !monitored || t.stable().equals(Optional.of(command.version())))
@@ -152,7 +151,7 @@ final class RolloutRequests {
                 return Optional.of(DecisionContext.invalid("regions", command.regions(), region
                         + "'s policy requires that " + first + (monitored ? " has monitored " : " serves ")
                         + command.version() + " first; "
-                        + (Regions.takesPart(context.state(), first)
+                        + (Presence.takesPart(context.state(), first)
                                 ? "add " + first + " to the regions"
                                 : "it is on hold: althing region release " + first)));
             }
@@ -164,7 +163,7 @@ final class RolloutRequests {
             List<Region> scope) {
         return context.state().all(Table.TARGETS, command.model() + "/").stream()
                 .filter(t -> !scope.contains(t.region()) && t.stable().isPresent()
-                        && Regions.present(context.state(), t.region()))
+                        && Presence.present(context.state(), t.region()))
                 .toList();
     }
 
@@ -172,7 +171,7 @@ final class RolloutRequests {
             ModelVersion version, List<Region> scope, Rollout.Kind kind) {
         Optional<RolloutId> active = context.state().get(Table.ACTIVE_ROLLOUTS, command.model().value())
                 .map(ActiveRollout::rollout)
-                .or(() -> Rollbacks.running(context.state(), command.model()).filter(r -> r.state().active())
+                .or(() -> Rollouts.running(context.state(), command.model()).filter(r -> r.state().active())
                         .map(Rollout::id));
         if (active.isPresent()) {
             return Optional.of(inFlight(context, command, active.get()));
@@ -222,7 +221,7 @@ final class RolloutRequests {
             List<ServingTarget> served) {
         boolean everywhere = served.size() == scope.size()
                 && served.stream().allMatch(t -> t.stable().filter(command.version()::equals).isPresent());
-        String monitored = Rollbacks.running(context.state(), command.model())
+        String monitored = Rollouts.running(context.state(), command.model())
                 .filter(rollout -> rollout.version().equals(command.version()))
                 .map(rollout -> ", or will be when its monitoring ends: althing rollout watch " + rollout.id()
                         + " --until-monitored")
@@ -258,7 +257,7 @@ final class RolloutRequests {
         long policySet = context.policyState().active();
         List<RegionPolicy.Gates> gates = plan.scope().stream()
                 .map(region -> ModelPolicies.of(context.state(), policySet, region, command.model()).gates()).toList();
-        Rollout.State first = Approvals.needed(gates) > 0 ? Rollout.State.AWAITING_APPROVAL : Rollout.State.RUNNING;
+        Rollout.State first = ApprovalCount.needed(gates) > 0 ? Rollout.State.AWAITING_APPROVAL : Rollout.State.RUNNING;
         Optional<Outcome> monitored = first == Rollout.State.AWAITING_APPROVAL
                 ? RolloutReplacement.monitoringAsked(context, command.model())
                 : RolloutReplacement.monitoringGoesOn(context, command.model());

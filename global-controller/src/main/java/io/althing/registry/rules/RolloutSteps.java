@@ -8,10 +8,10 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ShortCauses;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
-import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Windows;
 import io.althing.registry.values.BasisPoints;
@@ -23,7 +23,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,37 +35,18 @@ final class RolloutSteps {
 
     private RolloutSteps() {}
 
-    /** A rollout and its part in one region. */
-    record Place(Rollout rollout, RegionRollout part, RegionPolicy policy) {
-        boolean explores() {
-            return part.step() >= 0 && policy.steps().get(part.step()) instanceof RegionPolicy.Step.Explore;
-        }
-
-        /** If not, a passed step is a result. */
-        boolean needsProof() {
-            return policy.analysis().metrics().stream()
-                    .anyMatch(m -> m.mode() != MetricRule.Mode.DRY_RUN && m.promoteWithin().isPresent());
-        }
-    }
-
-    static Optional<Place> place(RegistryState state, RolloutId id, Region region) {
-        return state.get(Table.ROLLOUTS, id.value())
-                .flatMap(rollout -> state.get(Table.REGION_ROLLOUTS, Table.key(id, region)).map(
-                        part -> new Place(rollout, part, ModelPolicies.of(state, rollout, part))));
-    }
-
     static Outcome advance(DecisionContext context, Command.AdvanceRegion command) {
-        Optional<Place> found = place(context.state(), command.rollout(), command.region());
+        Optional<Place> found = Place.of(context.state(), command.rollout(), command.region());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
         }
         Place place = found.get();
-        Optional<StepGates.Wait> wait = StepGates.next(context.state(), place,
+        Optional<Wait> wait = StepGates.next(context.state(), place,
                 new Clock(context.at().time(), context.agreed()));
         if (wait.isPresent()) {
             return DecisionContext.notNow(wait.get().rule(), wait.get().detail());
         }
-        int next = StepGates.nextStep(place);
+        int next = place.nextStep();
         if (command.step() != next) {
             return DecisionContext.invalid("step", command.step(),
                     "the next step of " + command.region() + " is " + next);
@@ -76,7 +56,7 @@ final class RolloutSteps {
 
     private static List<Event> forward(DecisionContext context, Place place, int step) {
         Rollout rollout = place.rollout();
-        Region region = place.part().region();
+        Region region = place.region();
         RegionPolicy.Step next = place.policy().steps().get(step);
         Optional<RegionPolicy.Monitoring> after = place.policy().monitoring()
                 .filter(m -> next.basisPoints() == BasisPoints.FULL && !place.part().unjudged(rollout.version())
@@ -87,7 +67,9 @@ final class RolloutSteps {
                 : weight == BasisPoints.FULL ? RegionRollout.Phase.PROMOTED : RegionRollout.Phase.CANARY;
         var advanced = new Event.RegionAdvanced(rollout.id(), region, step, weight, context.agreed(), phase);
         if (phase == RegionRollout.Phase.PROMOTED) {
-            return keepsTarget(context.state(), place) ? List.of(advanced) : List.of(advanced, stable(rollout, region));
+            return StepGates.keepsTarget(context.state(), place)
+                    ? List.of(advanced)
+                    : List.of(advanced, stable(rollout, region));
         }
         boolean mirrored = next instanceof RegionPolicy.Step.Mirror;
         var share = new CanaryShare(rollout.id(), rollout.version(), weight, rollout.saltIn(region),
@@ -95,14 +77,6 @@ final class RolloutSteps {
         return List.of(advanced, new Event.TargetChanged(rollout.model(), region, place.part().previous(),
                 Optional.of(share),
                 new Cause.Step(step, weight, mirrored)));
-    }
-
-    /** A frozen region may be down, and would neither try nor confirm again what it serves already. */
-    static boolean keepsTarget(RegistryState state, Place place) {
-        return Silence.allowed(state, place.rollout(), place.part())
-                && state.get(Table.TARGETS, Table.key(place.rollout().model(), place.part().region())).filter(
-                        t -> t.canary().isEmpty() && t.fault().isEmpty() && t.serving(place.rollout().version()))
-                        .isPresent();
     }
 
     /** The version is now the region's stable one. */
@@ -118,12 +92,12 @@ final class RolloutSteps {
     }
 
     static Outcome passed(DecisionContext context, Command.ReportStepPassed command) {
-        Optional<Place> found = place(context.state(), command.rollout(), command.region());
+        Optional<Place> found = Place.of(context.state(), command.rollout(), command.region());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
         }
         RegionRollout part = found.get().part();
-        boolean monitored = part.phase() == RegionRollout.Phase.MONITORING
+        boolean monitored = part.monitoring()
                 && command.step() == found.get().policy().steps().size();
         boolean canary = part.phase() == RegionRollout.Phase.CANARY && part.step() == command.step();
         if (!canary && !monitored) {
@@ -143,8 +117,8 @@ final class RolloutSteps {
         if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "report");
         }
-        Optional<StepGates.Wait> halted = StepGates.undecided(context.state(), found.get().rollout(), command.region())
-                .or(() -> Freezes.wait(context.state(), found.get().rollout(), part, context.at().time()))
+        Optional<Wait> halted = StepGates.undecided(context.state(), found.get())
+                .or(() -> Freezes.wait(context.state(), found.get(), context.at().time()))
                 .filter(wait -> monitored);
         if (halted.isPresent()) {
             return DecisionContext.notNow(halted.get().rule(), halted.get().detail());
@@ -159,7 +133,7 @@ final class RolloutSteps {
     }
 
     static Outcome pause(DecisionContext context, Command.PauseRollout command) {
-        return withRollout(context, command.rollout(), rollout -> {
+        return Rollouts.withRollout(context, command.rollout(), rollout -> {
             if (rollout.state() != Rollout.State.RUNNING) {
                 return DecisionContext.notNow("not-running", "rollout " + rollout.id() + " is " + rollout.state());
             }
@@ -189,7 +163,7 @@ final class RolloutSteps {
     /** @param answer what follows for regions whose analysis ran out of time */
     static Outcome resume(DecisionContext context, RolloutId id, String reason,
             BiFunction<DecisionContext, Rollout, List<Event>> answer) {
-        return withRollout(context, id, rollout -> {
+        return Rollouts.withRollout(context, id, rollout -> {
             if (rollout.state() != Rollout.State.PAUSED) {
                 return DecisionContext.notNow("not-paused", "rollout " + rollout.id() + " is " + rollout.state());
             }
@@ -202,7 +176,7 @@ final class RolloutSteps {
     }
 
     static Outcome promote(DecisionContext context, Command.PromoteRollout command) {
-        return withRollout(context, command.rollout(), rollout -> {
+        return Rollouts.withRollout(context, command.rollout(), rollout -> {
             Optional<Outcome> stale = context.staleOrBlind("rollout", rollout.id(), rollout.revision());
             if (stale.isPresent()) {
                 return stale.get();
@@ -218,7 +192,7 @@ final class RolloutSteps {
             var lifted = new ArrayList<Event>();
             var early = new ArrayList<Event>();
             boolean closed = false;
-            for (RegionRollout part : Rollbacks.parts(context.state(), rollout)) {
+            for (RegionRollout part : Rollouts.parts(context.state(), rollout)) {
                 RegionPolicy policy = ModelPolicies.of(context.state(), rollout, part);
                 if (part.phase() == RegionRollout.Phase.CANARY && part.lifted() < part.step()
                         && Policies.waitsForPerson(policy, part.step())) {
@@ -257,9 +231,7 @@ final class RolloutSteps {
     }
 
     private static String frozen(DecisionContext context, Rollout rollout) {
-        return Rollbacks.parts(context.state(), rollout).stream()
-                .flatMap(part -> Freezes.wait(context.state(), rollout, part, context.at().time()).stream())
-                .findFirst().map(wait -> "; " + wait.detail()).orElse("");
+        return Freezes.wait(context.state(), rollout, context.at().time()).map(wait -> "; " + wait.detail()).orElse("");
     }
 
     /** A person's word is for the windows that are closed when it is given. */
@@ -267,10 +239,5 @@ final class RolloutSteps {
         Instant denied = Windows.deniesNext(policy.gates().windows(), context.at().time());
         Instant allowed = Windows.allowsUntil(policy.gates().windows(), context.at().time());
         return Collections.min(List.of(shut.until(), denied, allowed));
-    }
-
-    static Outcome withRollout(DecisionContext context, RolloutId id, Function<Rollout, Outcome> then) {
-        return context.state().get(Table.ROLLOUTS, id.value()).map(then)
-                .orElseGet(() -> DecisionContext.noSuch("rollout", id));
     }
 }

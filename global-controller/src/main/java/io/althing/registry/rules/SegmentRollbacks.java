@@ -68,7 +68,7 @@ final class SegmentRollbacks {
 
     /** Where the main model has left a quarantined version, since one region's verdict may move only that region; empty if nowhere. */
     private static Optional<List<Region>> without(RegistryState state, Leaving leaving) {
-        List<Region> all = Regions.all(state);
+        List<Region> all = Presence.all(state);
         List<Region> rid = all.stream().filter(region -> state.get(Table.TARGETS, Table.key(leaving.model(), region))
                 .filter(target -> leaving.version().filter(target::names).isPresent()).isEmpty()).toList();
         return Optional.of(rid).filter(some -> !some.isEmpty()).map(some -> some.equals(all) ? List.of() : some);
@@ -117,7 +117,7 @@ final class SegmentRollbacks {
     private static void leaveMicroVersions(PendingEvents story, DecisionContext before, Segment segment,
             VersionId left) {
         ModelName main = segment.model();
-        Function<RegistryState, List<Region>> within = state -> EmergencyRollback.served(state, main).stream()
+        Function<RegistryState, List<Region>> within = state -> Targets.served(state, main).stream()
                 .filter(target -> target.stable()
                         .filter(stable -> stable.equals(left) || Dependencies.continues(state, main, stable, left))
                         .isPresent())
@@ -166,17 +166,17 @@ final class SegmentRollbacks {
 
     private static Stream<Use> uses(RegistryState state, Segment segment) {
         ModelName own = segment.servedBy();
-        Stream<Use> had = EmergencyRollback.served(state, own).stream().flatMap(target -> Stream
+        Stream<Use> had = Targets.served(state, own).stream().flatMap(target -> Stream
                 .concat(RollbackTarget.served(state, target).stream().map(Served::version)
                         .filter(v -> state.get(Table.VERSIONS, Table.key(own, v))
                                 .filter(row -> row.ready() && row.quarantineCause().isEmpty()).isPresent()),
                         named(target))
                 .map(version -> new Use(version, target.region())));
-        Stream<Use> moving = Stream.of(Rollbacks.latest(state, own), RolloutReplacement.beside(state, own))
+        Stream<Use> moving = Stream.of(Rollouts.latest(state, own), Rollouts.beside(state, own))
                 .flatMap(Optional::stream)
-                .flatMap(rollout -> Rollbacks.parts(state, rollout).stream()
+                .flatMap(rollout -> Rollouts.parts(state, rollout).stream()
                         .filter(part -> (EmergencyRollback.runs(rollout) && part.open())
-                                || Rollbacks.leaving(state, own, part))
+                                || Rollouts.leaving(state, own, part))
                         .map(part -> new Use(rollout.version(), part.region())));
         return Stream.concat(moving, had);
     }

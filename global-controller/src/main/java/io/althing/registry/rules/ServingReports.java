@@ -41,8 +41,8 @@ final class ServingReports {
         if (unfit.isPresent()) {
             return unfit.get();
         }
-        Optional<RolloutSteps.Place> left = target.canary().filter(share -> report.canary().isEmpty())
-                .flatMap(share -> RolloutSteps.place(context.state(), share.rollout(), command.region()));
+        Optional<Place> left = target.canary().filter(share -> report.canary().isEmpty())
+                .flatMap(share -> Place.of(context.state(), share.rollout(), command.region()));
         if (left.isEmpty() && !command.concern().isEmpty()) {
             return DecisionContext.invalid("concern", command.concern(),
                     "region " + command.region() + " took no canary back; leave it empty");
@@ -54,12 +54,12 @@ final class ServingReports {
     }
 
     /** A region that took its canary back leaves the rollout. What concerns a person stops the others where they are. */
-    private static void left(PendingEvents story, RolloutSteps.Place place, Command.ReportActual command) {
+    private static void left(PendingEvents story, Place place, Command.ReportActual command) {
         Rollout rollout = place.rollout();
         var cause = new Cause.WentBackAlone(command.region(), command.concern());
         story.addAll(Withdrawals.withdraw(story.state(), rollout, place.part(), cause));
         if (!command.concern().isEmpty() && rollout.state().analysed()
-                && !Withdrawals.allLeft(story.state(), rollout)) {
+                && !Rollouts.allLeft(story.state(), rollout)) {
             story.add(RolloutSteps.paused(story.state(), rollout.id(),
                     cause.and(new Cause.LookIntoIt())));
         }
@@ -98,8 +98,8 @@ final class ServingReports {
         var story = new PendingEvents(context);
         story.add(new Event.RegionCannotServe(command.model(), command.region(), command.version(), command.why(),
                 command.signature()));
-        Rollbacks.running(context.state(), command.model())
-                .flatMap(r -> RolloutSteps.place(context.state(), r.id(), command.region()))
+        Rollouts.running(context.state(), command.model())
+                .flatMap(r -> Place.of(context.state(), r.id(), command.region()))
                 .filter(place -> place.part().serves() && place.rollout().version().equals(command.version()))
                 .filter(place -> !outage(context.state(), target, place.part(), command.version()))
                 .ifPresentOrElse(
@@ -111,7 +111,7 @@ final class ServingReports {
 
     /** Whether the region has answered users with the version, and has no other or had it before the rollout: it serves that again as soon as it can. */
     private static boolean outage(RegistryState state, ServingTarget target, RegionRollout part, VersionId version) {
-        boolean before = part.previous().equals(Optional.of(version)) && target.lingering().isEmpty();
+        boolean before = part.had(version) && target.lingering().isEmpty();
         return target.actual().filter(actual -> actual.answersWith(version)).isPresent()
                 && (before || RollbackTarget.keeps(state, target.model(), target.region(), version));
     }
@@ -128,7 +128,7 @@ final class ServingReports {
     }
 
     private static void promoted(PendingEvents story, Rollout rollout, ServingTarget target) {
-        RegionRollout part = RolloutSteps.place(story.state(), rollout.id(), target.region()).orElseThrow().part();
+        RegionRollout part = Place.of(story.state(), rollout.id(), target.region()).orElseThrow().part();
         story.addAll(RolloutSteps.monitored(rollout, part));
         EmergencyRollback.unmonitored(story, rollout, target.region());
     }
@@ -147,7 +147,7 @@ final class ServingReports {
     }
 
     static Outcome recovery(DecisionContext context, Command.ReportRecovery command) {
-        Optional<RolloutSteps.Place> found = RolloutSteps.place(context.state(), command.rollout(), command.region());
+        Optional<Place> found = Place.of(context.state(), command.rollout(), command.region());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
         }

@@ -25,7 +25,6 @@ public final class Silence {
     private static final int HEARTBEATS_WITHIN = 10;
     /** So a heartbeat is overdue before an agent with the default {@code partition.after} rolls its canary back. */
     private static final long LONGEST_GAP_MILLIS = 30_000;
-    private static final String SILENT = "silent";
 
     private Silence() {}
 
@@ -50,8 +49,8 @@ public final class Silence {
         return state.all(Table.LATEST_ROLLOUTS, "").stream()
                 .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()).stream())
                 .filter(r -> r.state() == Rollout.State.RUNNING || r.state() == Rollout.State.MONITORING)
-                .flatMap(r -> Rollbacks.parts(state, r).stream()
-                        .filter(p -> RegionExit.unfinished(state, r, p) && !RegionExit.excused(state, p)
+                .flatMap(r -> Rollouts.parts(state, r).stream()
+                        .filter(p -> Targets.unfinished(state, r, p) && !Rollouts.excused(state, p)
                                 && counts.test(r, p)))
                 .map(RegionRollout::region).distinct().sorted().toList();
     }
@@ -85,33 +84,16 @@ public final class Silence {
                                 : ""));
     }
 
-    /** A region that a person has taken out still holds the end of a running rollout up. For people only. */
-    static Optional<StepGates.Wait> ofLeaving(RegistryState state, RolloutSteps.Place place, StepGates.Wait wait) {
-        return wait.rule().equals("unconfirmed") && place.part().phase() == RegionRollout.Phase.ROLLED_BACK
-                && Regions.present(state, place.part().region())
-                        ? StepGates.wait(wait.rule(),
-                                wait.detail() + "; if its agent stays away, that delays the rollout's end by up to "
-                                        + PolicyRanges.duration(limit(state))
-                                        + ", unless two operators run: althing region absent "
-                                        + place.part().region() + " --reason TEXT")
-                        : Optional.empty();
+    /** Whether the region has missed a heartbeat. */
+    static boolean overdue(RegistryState state, Region region) {
+        return overdue(state, Math.max(millis(state, region), elapsed(state, region)));
     }
 
-    /**
-     * A region whose heartbeat is overdue may have rolled its canary back, or seen it fail, since it passed its step. Its first heartbeat may come
-     * long before that news, as while a restarted agent loads its models.
-     */
-    static Optional<StepGates.Wait> overdue(RegistryState state, RolloutSteps.Place place) {
-        Region region = place.part().region();
-        if (overdue(state, Math.max(millis(state, region), elapsed(state, region)))) {
-            return StepGates.wait(SILENT,
-                    region + " takes its next step once its agent is heard from; to " + StepGates.leave(state, place));
-        }
+    /** Milliseconds that a region which has come back since that agreed time has left to report what happened meanwhile. */
+    static Optional<Long> timeForNews(RegistryState state, Region region, long since) {
         return state.get(Table.HEARTBEATS, region.value()).flatMap(Heartbeat::returned)
-                .filter(returned -> returned > place.part().stepSince())
-                .map(returned -> returned + every(state) - now(state)).filter(left -> left > 0)
-                .map(left -> new StepGates.Wait(SILENT, region + " was silent, and has " + Math.ceilDiv(left, 1000)
-                        + " s more to report what happened to its canary meanwhile"));
+                .filter(returned -> returned > since).map(returned -> returned + every(state) - now(state))
+                .filter(left -> left > 0);
     }
 
     private static boolean overdue(RegistryState state, long silentMillis) {

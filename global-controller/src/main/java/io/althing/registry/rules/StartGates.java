@@ -5,12 +5,11 @@ import io.althing.registry.Index;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.Sentences;
 import io.althing.registry.Served;
 import io.althing.registry.Table;
+import io.althing.registry.Wait;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.StepGates.Wait;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
@@ -20,14 +19,31 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What a region waits for before its first step: regions that its policy names, waves before its own, and versions that are too far apart. */
-record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMillis) {
-    Optional<Wait> next() {
-        return required().or(this::waves).or(() -> skew(state, place.rollout(), place.policy().gates().maxVersionSkew(),
-                place.part().region()).flatMap(why -> StepGates.wait("version-skew", Sentences.of(why))));
+record StartGates(RegistryState state, Place place, long agreedMillis) {
+
+    static Optional<Wait> next(RegistryState state, Place place, long agreedMillis) {
+        var gates = new StartGates(state, place, agreedMillis);
+        return gates.compared().or(() -> !hold(state, place.rollout(), place.part())
+                ? Optional.empty()
+                : gates.required().or(gates::waves)
+                        .or(() -> skew(state, place.rollout(), place.policy().gates().maxVersionSkew(), place.region())
+                                .map(Wait.Skew::new)));
+    }
+
+    /** Where nothing can be compared, a region waits for those where it can. */
+    private Optional<Wait> compared() {
+        Rollout rollout = place.rollout();
+        List<RegionRollout> judged = Rollouts.parts(state, rollout).stream().filter(p -> !p.unjudged(rollout.version()))
+                .toList();
+        boolean proven = judged.isEmpty() || (judged.stream().noneMatch(RegionRollout::open)
+                && judged.stream().anyMatch(p -> promoted(state, rollout, p)));
+        return proven || place.part().previous().isPresent()
+                ? Optional.empty()
+                : Optional.of(new Wait.NothingToCompare(place.at()));
     }
 
     private Region region() {
-        return place.part().region();
+        return place.region();
     }
 
     /**
@@ -41,7 +57,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
 
     /** Whether only this rollout has brought the model to any region. One that has gone back to nothing meanwhile still had it before. */
     private static boolean firstVersion(RegistryState state, Rollout rollout) {
-        if (Rollbacks.parts(state, rollout).stream().anyMatch(p -> p.previous().isPresent())) {
+        if (Rollouts.parts(state, rollout).stream().anyMatch(p -> p.previous().isPresent())) {
             return false;
         }
         return state.all(Table.TARGETS, rollout.model() + "/").stream().filter(t -> t.stable().isPresent())
@@ -56,7 +72,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
 
     /** Whether the version has the region's traffic. One that goes all at once is told so before it has loaded the version, and may fail to. */
     static boolean promoted(RegistryState state, Rollout rollout, RegionRollout part) {
-        return part.full() && (RegionExit.excused(state, part)
+        return part.full() && (Rollouts.excused(state, part)
                 || state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
                         .filter(t -> t.confirmed()
                                 || t.actual().filter(a -> a.answersWith(rollout.version())).isPresent())
@@ -74,9 +90,8 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
             boolean done = its.filter(p -> !later(state, place.rollout(), p, place.part())).isEmpty()
                     || (promoted(state, place.rollout(), its.get())
                             && (!monitored || its.get().phase() == RegionRollout.Phase.PROMOTED));
-            if (!done && !RegionExit.waived(state, place.rollout().id(), other)) {
-                return StepGates.wait("requires", region() + " waits until " + other
-                        + (monitored ? " has promoted and monitored it" : " has promoted"));
+            if (!done && !Rollouts.waived(state, place.rollout().id(), other)) {
+                return Optional.of(new Wait.Required(region(), other, monitored));
             }
         }
         return Optional.empty();
@@ -87,14 +102,12 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         int wave = PolicyRules.wave(global, region());
         for (RegionRollout other : before(state, place.rollout(), place.part())) {
             if (other.open() || (other.full() && !promoted(state, place.rollout(), other))) {
-                return StepGates.wait("wave",
-                        region() + " goes in wave " + (wave + 1) + " and waits for " + other.region());
+                return Optional.of(new Wait.Wave(region(), wave + 1, other.region()));
             }
             long baked = agreedMillis - other.stepSince();
             boolean promoted = other.full();
             if (promoted && baked < global.bakeMillis()) {
-                return StepGates.wait("bake", region() + " waits " + (global.bakeMillis() - baked + 999) / 1000
-                        + " s more for " + other.region() + " to bake");
+                return Optional.of(new Wait.Bake(region(), other.region(), global.bakeMillis() - baked));
             }
         }
         return Optional.empty();
@@ -104,9 +117,9 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
     private static List<RegionRollout> before(RegistryState state, Rollout rollout, RegionRollout part) {
         GlobalPolicy global = Policies.global(state, rollout.policySet());
         int wave = PolicyRules.wave(global, part.region());
-        return Rollbacks.parts(state, rollout).stream().filter(p -> global.barrier() != GlobalPolicy.Barrier.FREE)
+        return Rollouts.parts(state, rollout).stream().filter(p -> global.barrier() != GlobalPolicy.Barrier.FREE)
                 .filter(p -> PolicyRules.wave(global, p.region()) < wave && !later(state, rollout, p, part))
-                .filter(p -> p.full() || !RegionExit.excused(state, p)
+                .filter(p -> p.full() || !Rollouts.excused(state, p)
                         || p.recovery() != RegionRollout.Recovery.NONE)
                 .toList();
     }
@@ -116,7 +129,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
      * removed, while a policy still requires it.
      */
     static Optional<String> mutual(RegistryState state, Rollout rollout) {
-        List<RegionRollout> parts = Rollbacks.parts(state, rollout).stream().filter(RegionRollout::open).toList();
+        List<RegionRollout> parts = Rollouts.parts(state, rollout).stream().filter(RegionRollout::open).toList();
         return parts.stream().filter(part -> hold(state, rollout, part)).flatMap(part -> parts.stream()
                 .filter(other -> ModelPolicies.of(state, rollout, part).gates().requires().contains(other.region())
                         && !later(state, rollout, other, part) && waitsFor(state, rollout, other, part))
@@ -149,7 +162,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
                 .collect(Collectors.groupingBy(p -> PolicyRules.wave(global, p.region()), TreeMap::new,
                         Collectors.toList()))
                 .values().stream()
-                .filter(wave -> wave.stream().allMatch(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK)).findFirst()
+                .filter(wave -> wave.stream().allMatch(RegionRollout::left)).findFirst()
                 .map(wave -> new Cause.WaveRolledBack(part.region(), rollout.model(), rollout.version(),
                         wave.stream().map(RegionRollout::region).toList()));
     }
@@ -157,15 +170,15 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
     /** Whether a region that has not begun requires this one, or only this one is left of a wave before it or of those that compare. */
     static boolean needed(RegistryState state, Rollout rollout, Region region) {
         GlobalPolicy global = Policies.global(state, rollout.policySet());
-        List<RegionRollout> parts = Rollbacks.parts(state, rollout);
+        List<RegionRollout> parts = Rollouts.parts(state, rollout);
         boolean lastJudge = parts.stream()
-                .filter(p -> !p.unjudged(rollout.version()) && p.phase() != RegionRollout.Phase.ROLLED_BACK)
+                .filter(p -> !p.unjudged(rollout.version()) && !p.left())
                 .map(RegionRollout::region).toList().equals(List.of(region));
-        return parts.stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING)
+        return parts.stream().filter(RegionRollout::waiting)
                 .anyMatch(p -> lastJudge || (ModelPolicies.of(state, rollout, p).gates().requires().contains(region)
-                        && !RegionExit.waived(state, rollout.id(), region))
+                        && !Rollouts.waived(state, rollout.id(), region))
                         || (hold(state, rollout, p) && before(state, rollout, p).stream()
-                                .filter(other -> other.phase() != RegionRollout.Phase.ROLLED_BACK)
+                                .filter(other -> !other.left())
                                 .map(RegionRollout::region)
                                 .filter(other -> PolicyRules.wave(global, other) == PolicyRules.wave(global, region))
                                 .toList().equals(List.of(region))));
@@ -174,14 +187,14 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
     /** Why the region never starts: one that it requires had the version from an earlier rollout, and has gone back. */
     static Optional<Cause> withdrawn(RegistryState state, Rollout rollout, RegionRollout part, List<Region> required) {
         if (rollout.urgent()
-                || part.previous().equals(Optional.of(rollout.version()))) {
+                || part.had(rollout.version())) {
             return Optional.empty();
         }
         // late harm quarantines a version and leaves it among those that the region has served
         boolean failed = !RollbackTarget.sound(state, rollout.model(), rollout.version());
         return required.stream()
-                .filter(r -> !rollout.scope().contains(r) && Regions.present(state, r)
-                        && !RegionExit.waived(state, rollout.id(), r) && !addedAgain(state, rollout, r))
+                .filter(r -> !rollout.scope().contains(r) && Presence.present(state, r)
+                        && !Rollouts.waived(state, rollout.id(), r) && !addedAgain(state, rollout, r))
                 .filter(r -> state.get(Table.TARGETS, Table.key(rollout.model(), r))
                         .filter(t -> t.names(rollout.version()) || (!failed && RollbackTarget.served(state, t).stream()
                                 .anyMatch(s -> s.version().equals(rollout.version()) && !failedSince(state, s))))
@@ -199,7 +212,7 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         return Index.rollouts(state, served.model())
                 .filter(r -> r.version().equals(served.version()))
                 .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), served.region())).stream())
-                .anyMatch(part -> part.revision() > served.lastIndex() && LateVerdict.heard(part));
+                .anyMatch(part -> part.revision() > served.lastIndex() && Rollouts.foundHarm(part));
     }
 
     /** Why the region may not take the version: regions outside the rollout serve too many others. */
@@ -209,8 +222,8 @@ record StartGates(RegistryState state, RolloutSteps.Place place, long agreedMill
         }
         List<VersionId> others = state.all(Table.TARGETS, rollout.model() + "/").stream()
                 .filter(t -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), t.region()))
-                        .filter(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK).isEmpty())
-                .filter(t -> Regions.present(state, t.region()) && !RegionExit.waived(state, rollout.id(), t.region()))
+                        .filter(p -> !p.left()).isEmpty())
+                .filter(t -> Presence.present(state, t.region()) && !Rollouts.waived(state, rollout.id(), t.region()))
                 .flatMap(t -> t.stable().stream()).filter(v -> !v.equals(rollout.version())).distinct().sorted()
                 .toList();
         return most.filter(m -> others.size() > m).map(m -> new Cause.VersionSkew(region, rollout.model(), m, others));

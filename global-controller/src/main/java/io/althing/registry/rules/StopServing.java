@@ -28,13 +28,13 @@ final class StopServing {
         if (context.state().get(Table.MODELS, command.model().value()).isEmpty()) {
             return DecisionContext.noSuch("model", command.model());
         }
-        List<Region> serving = EmergencyRollback
-                .in(EmergencyRollback.served(context.state(), command.model()), command.regions()).stream()
+        List<Region> serving = Targets
+                .in(Targets.served(context.state(), command.model()), command.regions()).stream()
                 .map(ServingTarget::region).toList();
-        Optional<Rollout> running = Rollbacks.running(context.state(), command.model());
-        Optional<Rollout> next = RolloutReplacement.beside(context.state(), command.model());
+        Optional<Rollout> running = Rollouts.running(context.state(), command.model());
+        Optional<Rollout> next = Rollouts.beside(context.state(), command.model());
         Stream<Region> joining = Stream.of(running, next).flatMap(Optional::stream)
-                .flatMap(r -> Rollbacks.parts(context.state(), r).stream())
+                .flatMap(r -> Rollouts.parts(context.state(), r).stream())
                 .filter(RegionRollout::open)
                 .map(RegionRollout::region)
                 .filter(r -> command.regions().isEmpty() || command.regions().contains(r));
@@ -57,7 +57,7 @@ final class StopServing {
     }
 
     private static String unconfirmed(DecisionContext context, Command.StopServing command) {
-        List<ServingTarget> targets = EmergencyRollback.in(context.state().all(Table.TARGETS, command.model() + "/"),
+        List<ServingTarget> targets = Targets.in(context.state().all(Table.TARGETS, command.model() + "/"),
                 command.regions());
         List<ServingTarget> late = targets.stream()
                 .filter(t -> !t.confirmed()).toList();

@@ -22,10 +22,10 @@ final class Stranded {
         List<Region> back = RolloutEnd.back(parts).stream().map(RegionRollout::region).toList();
         boolean refused = !judges.isEmpty() && judges.stream().allMatch(p -> back.contains(p.region()));
         boolean begun = rollout.state() != Rollout.State.AWAITING_APPROVAL;
-        for (RegionRollout part : parts.stream().filter(p -> p.phase() == RegionRollout.Phase.WAITING).toList()) {
+        for (RegionRollout part : parts.stream().filter(RegionRollout::waiting).toList()) {
             RegionPolicy.Gates gates = ModelPolicies.of(state, rollout, part).gates();
             boolean alone = refused || gates.requires().stream()
-                    .anyMatch(r -> back.contains(r) && !RegionExit.waived(state, rollout.id(), r));
+                    .anyMatch(r -> back.contains(r) && !Rollouts.waived(state, rollout.id(), r));
             Optional<Cause> why = alone
                     ? Optional.of(new Cause.AwaitedLeft(back))
                     : StartGates.skew(state, rollout, gates.maxVersionSkew(), part.region()).filter(skew -> begun)
@@ -73,7 +73,7 @@ final class Stranded {
 
     private static boolean allLeave(PendingEvents story, Rollout rollout) {
         while (true) {
-            List<RegionRollout> parts = Rollbacks.parts(story.state(), rollout);
+            List<RegionRollout> parts = Rollouts.parts(story.state(), rollout);
             List<Event> leaving = next(story.state(), rollout, parts);
             if (leaving.isEmpty()) {
                 return RolloutEnd.back(parts).size() == parts.size();

@@ -128,7 +128,7 @@ final class TokenDecisions {
                             + (stops(command) ? leave(state, limits, rollout) : ""))
                     .orElse("");
         }
-        List<Region> own = Regions.all(state).stream().filter(limits.regions()::contains).toList();
+        List<Region> own = Presence.all(state).stream().filter(limits.regions()::contains).toList();
         return command instanceof CommandScope.InRegions in && in.regions().isEmpty() && !own.isEmpty()
                 && command instanceof CommandScope.OnModel on && limits.include(on.model())
                         ? "; this is for every region. To do it in yours, add " + option(own)
@@ -141,9 +141,9 @@ final class TokenDecisions {
     }
 
     private static String leave(RegistryState state, Actor.Limits limits, Rollout rollout) {
-        List<Region> own = Rollbacks.parts(state, rollout).stream()
-                .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK).map(RegionRollout::region)
-                .filter(limits.regions()::contains).filter(Regions.all(state)::contains).toList();
+        List<Region> own = Rollouts.parts(state, rollout).stream()
+                .filter(part -> !part.left()).map(RegionRollout::region)
+                .filter(limits.regions()::contains).filter(Presence.all(state)::contains).toList();
         return own.isEmpty()
                 ? ""
                 : ". To take the version back in your regions: althing rollback " + rollout.model() + " "

@@ -2,21 +2,23 @@ package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
 import io.althing.registry.Clock;
-import io.althing.registry.RegionRollout;
+import io.althing.registry.Question;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Sentences;
-import io.althing.registry.Table;
+import io.althing.registry.Wait;
+import io.althing.registry.WaitSentences;
 import io.althing.registry.policy.MetricRule;
-import io.althing.registry.rules.StepGates.Wait;
+import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a region waits for as people are told it, with all that they should know before they act. No decision depends on it. */
+/** What a region waits for as people are told it, with all that they should know before they act. No rule uses this class. */
 public final class ToldWaits {
     private ToldWaits() {}
 
@@ -32,33 +34,110 @@ public final class ToldWaits {
         }
     }
 
+    private record Words(String rule, String detail) {}
+
     /** Empty if the region may take its next step, or is not in the rollout. */
     public static Optional<ToldWait> of(RegistryState state, RolloutId rollout, Region region, Clock now) {
-        return RolloutSteps.place(state, rollout, region)
-                .flatMap(place -> StepGates.withFaults(state, place, now).map(wait -> told(state, place, wait, now)));
+        return Place.of(state, rollout, region)
+                .flatMap(place -> StepGates.next(state, place, now).map(wait -> told(state, place, wait, now.time())));
     }
 
-    private static ToldWait told(RegistryState state, RolloutSteps.Place place, Wait plain, Clock now) {
-        Wait warned = StepGates.withSilence(state, place, plain);
-        Optional<Wait> frozen = Freezes.beside(state, place, warned, now.time());
-        Wait wait = UrgentRollouts.told(state, place.rollout().id(), frozen
-                .or(() -> InconclusiveDecisions.failing(state, place, plain)
-                        .map(own -> StepGates.withSilence(state, place, own)))
-                .or(() -> withoutPass(state, place, warned)).or(() -> lingering(state, place, warned))
-                .or(() -> Silence.ofLeaving(state, place, warned))
-                .or(() -> RolloutLimit.told(state, place.rollout(), plain, now.time())
-                        .map(own -> StepGates.withSilence(state, place, own)))
-                .orElse(warned));
-        List<String> before = Stream.concat(InconclusiveDecisions.otherAgents(state, place).stream(),
-                InconclusiveDecisions.waiver(state, place).stream()).toList();
-        List<String> after = costOfAbort(state, place.rollout())
-                .filter(_ -> offersAbort(place.rollout(), plain) || wait.rule().equals(StepGates.FAILING)).stream()
-                .toList();
-        return new ToldWait(wait.rule(),
-                Stream.of(before, List.of(wait.detail()), after).flatMap(List::stream)
+    private static ToldWait told(RegistryState state, Place place, Wait wait, Instant at) {
+        Rollout rollout = place.rollout();
+        String silent = Silence.warning(state, place.region())
+                .filter(_ -> place.part().open() || place.part().compares())
+                .map(warning -> warning + ". ").orElse("");
+        Optional<Words> frozen = withFreeze(state, place, wait, silent + wait.detail(), at);
+        Words words = frozen.orElseGet(() -> {
+            Words own = failing(state, place, wait).or(() -> lingering(state, place, wait))
+                    .orElseGet(() -> new Words(wait.rule(), detail(state, place, wait, at)));
+            return new Words(own.rule(), beforePass(state, place, wait) + silent + own.detail());
+        });
+        List<String> before = Stream.concat(otherAgents(state, place).stream(), waiver(state, place).stream()).toList();
+        Optional<String> urgency = rollout.urgencyAwaited()
+                .map(_ -> "Its full promotion " + ApprovalCount.wait(state, rollout).detail());
+        List<String> after = costOfAbort(state, rollout)
+                .filter(_ -> offersAbort(rollout, wait) || words.rule().equals(Wait.FAILING)).stream().toList();
+        return new ToldWait(words.rule(),
+                Stream.of(before, List.of(words.detail()), urgency.stream().toList(), after).flatMap(List::stream)
                         .collect(Collectors.joining(". ")),
-                frozen.isPresent() || plain.rule().equals(StepGates.FROZEN),
+                frozen.isPresent() || wait instanceof Wait.Frozen,
                 Stream.concat(before.stream(), after.stream()).toList());
+    }
+
+    private static String detail(RegistryState state, Place place, Wait wait, Instant at) {
+        return switch (wait) {
+            case Wait.Person _ when !place.part().stepPassed() ->
+                wait.detail() + " (the step has yet to pass its analysis, too)";
+            case Wait.UnconfirmedRollback _ when Presence.present(state, place.region()) -> wait.detail()
+                    + "; if its agent stays away, that delays the rollout's end by up to "
+                    + PolicyRanges.duration(Silence.limit(state)) + ", unless two operators run: althing region absent "
+                    + place.region() + " --reason TEXT";
+            case Wait.Room _ -> room(state, place.rollout(), at);
+            case Wait _ when wait.byWallClock() && RolloutLimit.wait(state, place.rollout()).isPresent() ->
+                wait.detail() + "; as of now it then " + room(state, place.rollout(), at);
+            default -> wait.detail();
+        };
+    }
+
+    /** Another wait, with the freeze that follows it or that lets it last. */
+    private static Optional<Words> withFreeze(RegistryState state, Place place, Wait wait, String detail, Instant at) {
+        return switch (wait) {
+            case Wait.OfReport _ when place.part().full() -> Freezes.over(state, place, at)
+                    .flatMap(frozen -> Silence.warning(state, place.region()).map(silent -> new Words(wait.rule(),
+                            frozen.detail() + ". " + (place.part().compares() ? "" : silent + ". ") + detail)));
+            case Wait.Approval _,Wait.NotRunning _ when place.rollout().state().active() ->
+                Freezes.wait(state, place, at)
+                        .map(frozen -> new Words(wait.rule(), frozen.detail() + "; also, " + detail));
+            case Wait.Validation _ ->
+                Freezes.wait(state, place, at).map(frozen -> new Words(frozen.rule(), frozen.detail() + ". " + detail));
+            default -> Optional.empty();
+        };
+    }
+
+    /** What a resumed monitoring waits for, before whatever else holds it up. */
+    private static Optional<Words> failing(RegistryState state, Place place, Wait other) {
+        boolean frozen = other instanceof Wait.Frozen;
+        if (!InconclusiveDecisions.inMonitoring(state, place.part())
+                || !(frozen || other instanceof Wait.OfMonitoring)) {
+            return Optional.empty();
+        }
+        RolloutId id = place.rollout().id();
+        String left = InconclusiveDecisions.of(state, place.part()).flatMap(Question::measuresUntil)
+                .map(until -> until - Silence.now(state)).filter(millis -> millis > 0 && !frozen)
+                .map(millis -> ", for " + Math.ceilDiv(millis, 1000)
+                        + " s more before it asks again; to keep it then all the same: althing rollout resume " + id
+                        + " --without-evidence --reason TEXT")
+                .orElse("");
+        return Optional.of(new Words(Wait.FAILING,
+                place.region() + " has seen " + place.rollout().version() + " fail, and waits until it answers" + left
+                        + (other instanceof Wait.Monitoring ? WaitSentences.orAbort(id) : ". " + other.detail())));
+    }
+
+    /** A rollout that has stopped still waits for a region that may serve its version against its target. */
+    private static Optional<Words> lingering(RegistryState state, Place place, Wait wait) {
+        var back = new Wait.UnconfirmedRollback(place.at());
+        return place.target(state)
+                .filter(target -> wait instanceof Wait.NotRunning && place.part().left()
+                        && Targets.lingering(state, target).contains(place.rollout().version()))
+                .map(_ -> new Words(back.rule(), back.detail() + ", and may still serve it"));
+    }
+
+    /** A person's word alone does not move a region whose step has not passed, and a standby may be what holds that up. */
+    private static String beforePass(RegistryState state, Place place, Wait wait) {
+        if (place.part().stepPassed() || !(wait instanceof Wait.Person || wait instanceof Wait.Evidence)) {
+            return "";
+        }
+        boolean labels = Policies.pauseAfter(place.policy(), place.part().step()) > 0 && place.policy().analysis()
+                .metrics().stream()
+                .anyMatch(rule -> rule.mode() != MetricRule.Mode.DRY_RUN && rule.labelWindowMillis().isPresent());
+        return AgentLeases.doubtingStandby(state, place.region(), place.rollout().id())
+                .map(agent -> "Agent " + agent
+                        + " holds the step up, and its status says why; stop it if it gets no users any more. ")
+                .orElse("")
+                + (wait instanceof Wait.Evidence && labels
+                        ? "The pause may still run, since it begins with the canary's first answered user. "
+                        : "");
     }
 
     /** A pause for late harm offers a rollback instead. */
@@ -66,50 +145,62 @@ public final class ToldWaits {
         return rollout.state() == Rollout.State.PAUSED
                 ? !(rollout.cause().main() instanceof Cause.HarmOfOwnVersion
                         || rollout.cause().main() instanceof Cause.HarmOfEarlierRollout)
-                : wait.rule().equals("validation");
+                : wait instanceof Wait.Validation;
     }
 
     /** Names the regions where an abort would take the version from all users. */
     private static Optional<String> costOfAbort(RegistryState state, Rollout rollout) {
-        List<Region> promoted = Rollbacks.parts(state, rollout).stream()
-                .filter(part -> part.full() && !part.previous().equals(Optional.of(rollout.version())))
-                .map(RegionRollout::region).toList();
-        return promoted.isEmpty()
-                ? Optional.empty()
-                : Optional.of("An abort also undoes the promotion in " + Sentences.names(promoted));
+        return Optional.of(Rollouts.promoted(state, rollout)).filter(promoted -> !promoted.isEmpty())
+                .map(promoted -> "An abort also undoes the promotion in " + Sentences.names(promoted));
     }
 
-    /** A rollout that has stopped still waits for a region that may serve its version against its target. */
-    private static Optional<Wait> lingering(RegistryState state, RolloutSteps.Place place, Wait wait) {
-        Rollout rollout = place.rollout();
-        return state.get(Table.TARGETS, Table.key(rollout.model(), place.part().region()))
-                .filter(target -> wait.rule().equals("not-running")
-                        && place.part().phase() == RegionRollout.Phase.ROLLED_BACK
-                        && Regions.lingering(state, target).contains(rollout.version()))
-                .flatMap(target -> StepGates.wait("unconfirmed",
-                        target.region() + " has not confirmed yet that it rolled "
-                                + rollout.version() + " back, and may still serve it"));
+    /** Whether a pause or a freeze would hold it even if there were room. */
+    private static boolean held(RegistryState state, Rollout rollout, Instant at) {
+        return rollout.state() == Rollout.State.PAUSED || (RolloutLimit.frozen(state, rollout, at)
+                && RolloutLimit.waits(state, rollout, StepGates.clock(state, at)).allMatch(wait -> switch (wait) {
+                    case Wait.Frozen _,Wait.Wave _,Wait.Required _,Wait.NothingToCompare _,Wait.Finished _ -> true;
+                    default -> false;
+                }));
     }
 
-    /** A person's word alone does not move a region whose step has not passed, and a standby may be what holds that up. */
-    private static Optional<Wait> withoutPass(RegistryState state, RolloutSteps.Place place, Wait wait) {
-        if (place.part().stepPassed() || !List.of(StepGates.PERSON, StepGates.EVIDENCE).contains(wait.rule())) {
-            return Optional.empty();
-        }
-        String standby = AgentLeases.doubtingStandby(state, place.part().region(), place.rollout().id())
-                .map(agent -> "Agent " + agent + " holds the step up, and its status says why; stop it if it gets no"
-                        + " users any more. ")
-                .orElse("");
-        String pause = wait.rule().equals(StepGates.EVIDENCE) && pausesForLabels(place)
-                ? "The pause may still run, since it begins with the canary's first answered user. "
-                : "";
-        return StepGates.wait(wait.rule(), standby + pause + wait.detail()
-                + (wait.rule().equals(StepGates.PERSON) ? " (the step has yet to pass its analysis, too)" : ""));
+    private static String room(RegistryState state, Rollout waiting, Instant at) {
+        List<Rollout> begun = RolloutLimit.approved(state).filter(rollout -> RolloutLimit.begun(state, rollout))
+                .toList();
+        List<Rollout> ahead = RolloutLimit.approved(state).takeWhile(rollout -> !rollout.id().equals(waiting.id()))
+                .filter(rollout -> !RolloutLimit.begun(state, rollout)
+                        && (held(state, waiting, at) || !held(state, rollout, at)))
+                .toList();
+        return "waits for room: maxConcurrentRollouts is " + RolloutLimit.most(state) + ", and the rollouts of "
+                + names(state, begun, at)
+                + " have begun. Raise that limit in the global policy, or wait for their end; an abort makes room too, but"
+                + " undoes their promotions. Waiting rollouts begin in the order of their models' names"
+                + (ahead.isEmpty() ? "" : ", so " + names(state, ahead, at) + " may take the room first");
     }
 
-    private static boolean pausesForLabels(RolloutSteps.Place place) {
-        return Policies.pauseAfter(place.policy(), place.part().step()) > 0 && place.policy().analysis().metrics()
-                .stream()
-                .anyMatch(rule -> rule.mode() != MetricRule.Mode.DRY_RUN && rule.labelWindowMillis().isPresent());
+    private static String names(RegistryState state, List<Rollout> rollouts, Instant at) {
+        return rollouts.stream().limit(RolloutLimit.MOST_FROZEN)
+                .map(rollout -> rollout.model() + (RolloutLimit.frozen(state, rollout, at) ? " (frozen)" : "")
+                        + (rollout.state() == Rollout.State.PAUSED ? " (paused)" : ""))
+                .collect(Collectors.joining(", ")) + (rollouts.size() > RolloutLimit.MOST_FROZEN ? " and others" : "");
+    }
+
+    /** Whoever ends a pause or a freeze may not know of a waiver that was given before. */
+    static Optional<String> waiver(RegistryState state, Place place) {
+        return Optional.of(place.region()).filter(InconclusiveDecisions.waived(state, place.rollout())::contains)
+                .map(region -> region
+                        + (place.part().full()
+                                ? " may end its monitoring and keep the version"
+                                : " may take its remaining steps")
+                        + " without evidence");
+    }
+
+    /** A question has the words of one agent, and its answer holds for all agents of the region. */
+    static Optional<String> otherAgents(RegistryState state, Place place) {
+        List<String> agents = AgentLeases.doubting(state, place.region(), place.rollout().id());
+        return agents.isEmpty() || place.rollout().state() != Rollout.State.PAUSED
+                || !InconclusiveDecisions.asks(state, place.part())
+                        ? Optional.empty()
+                        : Optional.of("Before you answer, read the analysis of agent " + String.join(" and ", agents)
+                                + ": the question has only one agent's view");
     }
 }

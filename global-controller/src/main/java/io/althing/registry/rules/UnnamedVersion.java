@@ -4,7 +4,6 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.Index;
 import io.althing.registry.LastRollback;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
@@ -52,9 +51,9 @@ final class UnnamedVersion {
      */
     private static Optional<VersionId> unnamed(DecisionContext context, ModelName model) {
         RegistryState state = context.state();
-        return Rollbacks.newest(state, model).map(Rollout::version)
+        return Rollouts.newest(state, model).map(Rollout::version)
                 .map(newest -> Index.Versions.QUARANTINED.of(state, model + "/")
-                        .filter(v -> EmergencyRollback.served(state, model).stream()
+                        .filter(v -> Targets.served(state, model).stream()
                                 .anyMatch(
                                         t -> t.names(newest) && t.index() == v.revision()
                                                 && !longAgo(context, model, t.index())))
@@ -65,7 +64,7 @@ final class UnnamedVersion {
     private static Optional<VersionId> justLeft(DecisionContext context, Command.RollbackModel command,
             VersionId newest) {
         RegistryState state = context.state();
-        List<ServingTarget> targets = EmergencyRollback.in(EmergencyRollback.served(state, command.model()),
+        List<ServingTarget> targets = Targets.in(Targets.served(state, command.model()),
                 command.regions());
         return targets.stream()
                 .filter(t -> t.stable().equals(Optional.of(newest)) && setByRollback(state, t))
@@ -79,7 +78,7 @@ final class UnnamedVersion {
 
     /** The latest rollout's version, if the model's last change was its rollback: a person may have named it before any user got it. */
     private static Optional<VersionId> justNamed(DecisionContext context, ModelName model) {
-        return Rollbacks.latest(context.state(), model)
+        return Rollouts.latest(context.state(), model)
                 .filter(r -> !EmergencyRollback.runs(r))
                 .flatMap(r -> context.state().get(Table.VERSIONS, Table.key(model, r.version())))
                 .filter(v -> v.quarantineCause().isPresent() && context.state().get(Table.MODELS, model.value())
@@ -100,9 +99,9 @@ final class UnnamedVersion {
     /** Whether the model's last rollback set the target, or the step in which the region left the latest rollout did. */
     private static boolean setByRollback(RegistryState state, ServingTarget target) {
         return state.get(Table.MODELS, target.model().value()).filter(m -> m.revision() == target.index()).isPresent()
-                || Rollbacks.latest(state, target.model())
+                || Rollouts.latest(state, target.model())
                         .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
-                        .filter(p -> p.phase() == RegionRollout.Phase.ROLLED_BACK && p.revision() == target.index()
+                        .filter(p -> p.left() && p.revision() == target.index()
                                 && !p.previous().equals(target.stable()))
                         .isPresent();
     }
@@ -132,7 +131,7 @@ final class UnnamedVersion {
 
     /** The versions that users of the regions asked for get. */
     private static List<VersionId> answering(DecisionContext context, Command.RollbackModel command) {
-        return EmergencyRollback.in(EmergencyRollback.served(context.state(), command.model()), command.regions())
+        return Targets.in(Targets.served(context.state(), command.model()), command.regions())
                 .stream().flatMap(t -> Stream.concat(t.stable().stream(),
                         t.canary().filter(c -> c.live() > 0).map(CanaryShare::version).stream()))
                 .distinct().toList();
@@ -153,7 +152,7 @@ final class UnnamedVersion {
     /** An older version came last, and users get a newer one as well: either may be meant, and a wrong guess brings the harmful one to everybody. */
     static Optional<Outcome> ambiguous(RegistryState state, Command.RollbackModel command, VersionId last) {
         ModelName model = command.model();
-        List<ServingTarget> serving = EmergencyRollback.in(EmergencyRollback.served(state, model), command.regions());
+        List<ServingTarget> serving = Targets.in(Targets.served(state, model), command.regions());
         Optional<ModelVersion> older = state.get(Table.VERSIONS, Table.key(model, last))
                 .filter(v -> serving.stream().anyMatch(t -> t.names(last)));
         return older
@@ -172,7 +171,7 @@ final class UnnamedVersion {
     /** A version that failed in one region still serves in others, and users get a newer one as well. */
     static Optional<Outcome> notNewest(DecisionContext context, Command.RollbackModel command, VersionId failed) {
         ModelName model = command.model();
-        return Rollbacks.newest(context.state(), model).map(Rollout::version)
+        return Rollouts.newest(context.state(), model).map(Rollout::version)
                 .filter(newest -> !newest.equals(failed))
                 .map(newest -> which("users of " + model + " get " + newest + ", and " + failed
                         + ", which is quarantined",

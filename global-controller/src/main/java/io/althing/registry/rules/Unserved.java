@@ -25,8 +25,8 @@ final class Unserved {
 
     /** The regions asked for that would return to the version; without any, those that had it {@link #formerly}. */
     static Stream<Region> regions(RegistryState state, Command.RollbackModel command, VersionId version) {
-        List<Region> returning = EmergencyRollback
-                .in(EmergencyRollback.served(state, command.model()), command.regions()).stream()
+        List<Region> returning = Targets
+                .in(Targets.served(state, command.model()), command.regions()).stream()
                 .filter(t -> !t.names(version)
                         && RollbackTarget.served(state, t).stream().anyMatch(s -> s.version().equals(version)))
                 .map(ServingTarget::region).toList();
@@ -53,12 +53,12 @@ final class Unserved {
 
     /** The regions that took a step in one of the version's rollouts, unless the last of these is still being decided. */
     private static Stream<Region> tried(RegistryState state, ModelName model, VersionId version) {
-        if (Rollbacks.latest(state, model).filter(r -> r.version().equals(version)
-                && (EmergencyRollback.runs(r) || RollbackVoteDecisions.isOpen(state, r))).isPresent()) {
+        if (Rollouts.latest(state, model).filter(r -> r.version().equals(version)
+                && (EmergencyRollback.runs(r) || Rollouts.voting(state, r))).isPresent()) {
             return Stream.empty();
         }
         return Index.rollouts(state, model).filter(r -> r.version().equals(version))
-                .flatMap(r -> Rollbacks.parts(state, r).stream()).filter(part -> part.step() >= 0)
+                .flatMap(r -> Rollouts.parts(state, r).stream()).filter(part -> part.begun())
                 .map(RegionRollout::region);
     }
 

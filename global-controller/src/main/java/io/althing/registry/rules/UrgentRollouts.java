@@ -7,6 +7,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Sentences;
 import io.althing.registry.Table;
 import io.althing.registry.Urgency;
+import io.althing.registry.WaitSentences;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
@@ -56,27 +57,26 @@ final class UrgentRollouts {
                 + " allows no urgent rollout (spec.gates.allowUrgent). " + wayOut);
     }
 
-    private static List<RolloutSteps.Place> forbidding(RegistryState state, Rollout rollout) {
+    private static List<Place> forbidding(RegistryState state, Rollout rollout) {
         return moving(state, rollout).stream()
-                .map(part -> new RolloutSteps.Place(rollout, part, ModelPolicies.of(state, rollout, part)))
+                .map(part -> Place.of(state, rollout, part))
                 .filter(place -> !place.policy().allowsUrgent()).toList();
     }
 
     /** The regions in which some users have yet to get the version. */
     private static List<RegionRollout> moving(RegistryState state, Rollout rollout) {
-        return Rollbacks.parts(state, rollout).stream().filter(part -> part.compares()
-                || (part.open() && !part.previous().equals(Optional.of(rollout.version())))).toList();
+        return Rollouts.parts(state, rollout).stream().filter(part -> part.compares()
+                || (part.open() && !part.had(rollout.version()))).toList();
     }
 
     /** A rollout that waited for the freeze would switch all users at its end, when nobody looks. */
     private static Optional<Outcome> frozen(DecisionContext context, Rollout rollout) {
-        return Rollbacks.parts(context.state(), rollout).stream()
-                .flatMap(part -> Freezes.wait(context.state(), rollout, part, context.at().time()).stream())
-                .findFirst().map(wait -> DecisionContext.notNow(wait.rule(), wait.detail()));
+        return Freezes.wait(context.state(), rollout, context.at().time())
+                .map(wait -> DecisionContext.notNow(wait.rule(), wait.detail()));
     }
 
     static Outcome promote(DecisionContext context, Command.PromoteFully command) {
-        return RolloutSteps.withRollout(context, command.rollout(), rollout -> context
+        return Rollouts.withRollout(context, command.rollout(), rollout -> context
                 .staleOrBlind("rollout", rollout.id(), rollout.revision()).or(() -> withoutReason(command.reason()))
                 .or(() -> notUnderWay(context, rollout))
                 .or(() -> context.state().get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
@@ -103,17 +103,17 @@ final class UrgentRollouts {
         }
         return rollout.urgencyAwaited().map(_ -> DecisionContext.notNow("not-approved",
                 "the full promotion of rollout " + rollout.id() + " is requested already, and "
-                        + Approvals.waiting(context.state(), rollout, context.agreed())));
+                        + ApprovalCount.wait(context.state(), rollout).detail()));
     }
 
     private static Optional<Outcome> refusalToPromote(DecisionContext context, Rollout rollout) {
-        if (RollbackVoteDecisions.isOpen(context.state(), rollout)) {
+        if (Rollouts.voting(context.state(), rollout)) {
             return Optional.of(RolloutReplacement.voting(rollout));
         }
         return AgentLeases.rolledBackIn(context.state(), rollout)
                 .or(() -> forbidding(context.state(), rollout).stream().findFirst()
-                        .map(place -> forbidden(List.of(place.part().region()),
-                                "To " + StepGates.leave(context.state(), place))))
+                        .map(place -> forbidden(List.of(place.region()),
+                                "To " + WaitSentences.of(StepGates.exit(context.state(), place)))))
                 .or(() -> frozen(context, rollout));
     }
 
@@ -137,7 +137,7 @@ final class UrgentRollouts {
 
     private static Outcome grantedIfApproved(PendingEvents story, DecisionContext context, Rollout before) {
         Rollout rollout = story.state().get(Table.ROLLOUTS, before.id().value()).orElseThrow();
-        if (Approvals.enough(story.state(), rollout)) {
+        if (ApprovalCount.enough(story.state(), rollout)) {
             Urgency urgency = rollout.urgency().orElseThrow();
             var cause = new Cause.ByPerson(urgency.requestedBy(), urgency.reason());
             story.add(new Event.UrgencySettled(rollout.id(), true, cause));
@@ -145,7 +145,7 @@ final class UrgentRollouts {
                 story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING,
                         new Cause.PromotedInFull(cause.by(), cause.reason())));
             }
-            Rollbacks.parts(context.state(), rollout).stream().filter(p -> p.phase() == RegionRollout.Phase.MONITORING)
+            Rollouts.parts(context.state(), rollout).stream().filter(RegionRollout::monitoring)
                     .forEach(part -> story.addAll(RolloutSteps.monitored(rollout, part)));
         }
         return story.accepted();
@@ -167,13 +167,5 @@ final class UrgentRollouts {
         return withdrawn.isEmpty()
                 ? outcome
                 : DecisionContext.accept(Stream.<Event>concat(accepted.events().stream(), withdrawn.stream()).toList());
-    }
-
-    /** The wait with the full promotion that waits for approvals. For people only. */
-    static StepGates.Wait told(RegistryState state, RolloutId id, StepGates.Wait wait) {
-        return state.get(Table.ROLLOUTS, id.value()).filter(rollout -> rollout.urgencyAwaited().isPresent())
-                .map(rollout -> new StepGates.Wait(wait.rule(),
-                        wait.detail() + ". Its full promotion " + Approvals.waiting(state, rollout, 0)))
-                .orElse(wait);
     }
 }

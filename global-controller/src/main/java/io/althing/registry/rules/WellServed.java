@@ -35,7 +35,7 @@ final class WellServed {
 
     /** Whether the rollout's version served well before it, and the regions hold nothing against it but its speed. */
     static boolean onlySlower(RegistryState state, Rollout rollout) {
-        return Regions.all(state).stream().anyMatch(region -> before(state, rollout, region))
+        return Presence.all(state).stream().anyMatch(region -> before(state, rollout, region))
                 && aboutSpeed(state, rollout);
     }
 
@@ -54,7 +54,7 @@ final class WellServed {
     }
 
     private static Stream<MetricRule> failed(RegistryState state, Rollout rollout, Vote vote) {
-        return RolloutSteps.place(state, rollout.id(), vote.region()).map(place -> place.policy().analysis()).stream()
+        return Place.of(state, rollout.id(), vote.region()).map(place -> place.policy().analysis()).stream()
                 .flatMap(analysis -> analysis.metrics().stream().filter(rule -> vote.evidence().metrics().stream()
                         .anyMatch(metric -> metric.name().equals(rule.name())
                                 && new ComponentWealth(metric.components()).mixture()
@@ -65,7 +65,7 @@ final class WellServed {
     static List<Region> regions(RegistryState state, ModelName model, VersionId version) {
         // what a model served before it became a segment's was not approved for these users
         long since = Segment.heldBy(state, model).map(Segment::revision).orElse(0L);
-        return Regions.all(state).stream()
+        return Presence.all(state).stream()
                 .flatMap(region -> state.get(Table.SERVED, Table.key(model, region, version)).stream())
                 .filter(row -> !row.retired() || (row.lastIndex() > since && passed(state, row))).map(Served::region)
                 .toList();
@@ -74,7 +74,7 @@ final class WellServed {
     /** Whether the region never left the rollout that brought the version. */
     private static boolean passed(RegistryState state, Served row) {
         return row.broughtBy().flatMap(id -> state.get(Table.REGION_ROLLOUTS, Table.key(id, row.region())))
-                .filter(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK).isEmpty();
+                .filter(RegionRollout::left).isEmpty();
     }
 
     /** Advice that names the newest version which a person may choose instead of the condemned one; empty if there is none. */

@@ -1,12 +1,11 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.RegionRollout;
-import io.althing.registry.policy.Window;
+import io.althing.registry.Wait;
 import io.althing.registry.policy.Windows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Whether a closed window keeps a region from its next step, and until when. */
@@ -17,39 +16,29 @@ final class WindowGate {
 
     private WindowGate() {}
 
-    static Optional<StepGates.Wait> wait(RolloutSteps.Place place, Instant at) {
-        RegionRollout part = place.part();
-        return closed(place, at).map(closed -> new StepGates.Wait(StepGates.WINDOW,
-                part.region() + " takes no steps "
-                        + untilOpen(place.policy().gates().windows(), closed)
-                        + "; to go on all the same: althing rollout promote " + place.rollout().id()
-                        + " --reason TEXT"));
+    /** The wait lasts through this closed time and those that follow it without a gap. */
+    static Optional<Wait> wait(Place place, Instant at) {
+        return closed(place, at).map(first -> {
+            List<Windows.Closed> row = Stream
+                    .iterate(Optional.of(first), Optional::isPresent, before -> before.flatMap(WindowGate::end)
+                            .flatMap(end -> Windows.closed(place.policy().gates().windows(), end)))
+                    .limit(MOST_WINDOWS + 1).map(Optional::orElseThrow).toList();
+            List<Windows.Closed> told = row.stream().limit(MOST_WINDOWS).toList();
+            return new Wait.ClosedWindow(place.at(), end(told.getLast()), told.size() < row.size(),
+                    told.stream().map(Windows.Closed::description).filter(text -> !text.isEmpty()).distinct()
+                            .limit(MOST_DESCRIPTIONS).toList());
+        });
     }
 
-    /** The end of this closed time and of those that follow it without a gap, and what they are called. */
-    private static String untilOpen(List<Window> windows, Windows.Closed first) {
-        List<Windows.Closed> row = Stream
-                .iterate(Optional.of(first), Optional::isPresent,
-                        before -> before.map(Windows.Closed::until).filter(end -> !end.equals(Instant.MAX))
-                                .flatMap(end -> Windows.closed(windows, end)))
-                .limit(MOST_WINDOWS + 1).map(Optional::orElseThrow).toList();
-        List<Windows.Closed> told = row.stream().limit(MOST_WINDOWS).toList();
-        String descriptions = told.stream().map(Windows.Closed::description).filter(text -> !text.isEmpty())
-                .distinct().limit(MOST_DESCRIPTIONS).collect(Collectors.joining("; "));
-        return (told.size() < row.size() ? "at least " : "")
-                + until(new Windows.Closed(told.getLast().until(), descriptions));
-    }
-
-    private static String until(Windows.Closed closed) {
-        return (closed.until().equals(Instant.MAX) ? "within a year" : "until " + closed.until())
-                + (closed.description().isEmpty() ? "" : " (" + closed.description() + ")");
+    private static Optional<Instant> end(Windows.Closed closed) {
+        return Optional.of(closed.until()).filter(end -> !end.equals(Instant.MAX));
     }
 
     /** The closed window that keeps the region from its next step, unless a person let it pass that one. */
-    static Optional<Windows.Closed> closed(RolloutSteps.Place place, Instant at) {
+    static Optional<Windows.Closed> closed(Place place, Instant at) {
         RegionRollout part = place.part();
-        boolean movesNobody = part.phase() == RegionRollout.Phase.WAITING
-                && part.previous().equals(Optional.of(place.rollout().version()));
+        boolean movesNobody = part.waiting()
+                && part.had(place.rollout().version());
         return movesNobody || part.mayPass(at)
                 ? Optional.empty()
                 : Windows.closed(place.policy().gates().windows(), at);

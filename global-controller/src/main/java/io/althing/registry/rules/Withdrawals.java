@@ -7,7 +7,6 @@ import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
-import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
 import java.util.List;
@@ -42,7 +41,7 @@ final class Withdrawals {
         Terms terms = Terms.of(cause);
         Optional<ServingTarget> found = state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
                 .filter(target -> target.names(rollout.version()));
-        boolean takesPart = part.phase() != RegionRollout.Phase.ROLLED_BACK;
+        boolean takesPart = !part.left();
         if (found.isEmpty()) {
             return takesPart ? List.of(left(part, cause)) : List.of();
         }
@@ -77,21 +76,9 @@ final class Withdrawals {
 
     /** Those of the regions that are still in the rollout leave it and keep their targets. */
     static void takeOut(PendingEvents story, Rollout rollout, Predicate<Region> which, Cause cause) {
-        Rollbacks.parts(story.state(), rollout).stream()
-                .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK && which.test(part.region()))
+        Rollouts.parts(story.state(), rollout).stream()
+                .filter(part -> !part.left() && which.test(part.region()))
                 .forEach(part -> story.add(left(part, cause)));
-    }
-
-    /** Whether every region has left the rollout. */
-    static boolean allLeft(RegistryState state, Rollout rollout) {
-        return Rollbacks.parts(state, rollout).stream()
-                .allMatch(part -> part.phase() == RegionRollout.Phase.ROLLED_BACK);
-    }
-
-    /** Whether the region served the model before the rollout, and left that without a rollback target. */
-    static boolean leftWithNothing(ModelName model, RegionRollout part) {
-        return part.previous().isPresent()
-                && part.cause().parts().anyMatch(new Cause.ServesNothing(model, part.region())::equals);
     }
 
     /** Why a region leaves a rollout when the version is withdrawn: the rollout's own version must not seem to have the fault. */
