@@ -15,7 +15,7 @@ x-service: &service
 x-server: &server
   <<: *service
   restart: unless-stopped
-  stop_grace_period: 30s
+  stop_grace_period: 150s
   depends_on:
     init: {condition: service_completed_successfully}
 

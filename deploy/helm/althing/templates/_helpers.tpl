@@ -56,7 +56,7 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 60
+      terminationGracePeriodSeconds: 150
       imagePullSecrets: {{- toYaml $image.pullSecrets | nindent 8 }}
       nodeSelector: {{- toYaml .values.nodeSelector | nindent 8 }}
       tolerations: {{- toYaml .values.tolerations | nindent 8 }}

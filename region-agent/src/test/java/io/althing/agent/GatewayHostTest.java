@@ -3,6 +3,12 @@ package io.althing.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.althing.agent.backend.Backends;
+import io.althing.agent.backend.Entry;
+import io.althing.agent.backend.HostByModel;
+import io.althing.agent.backend.Steering;
+import io.althing.agent.link.RegistryAnswer;
+import io.althing.agent.link.RegistryLink;
 import io.althing.agent.port.VersionHost;
 import io.althing.canary.drift.ReferenceProfile;
 import io.althing.canary.drift.ReferenceSketch;
@@ -13,6 +19,7 @@ import io.althing.registry.ModelVersion;
 import io.althing.registry.RegisteredFiles;
 import io.althing.registry.artifact.Artifact;
 import io.althing.registry.artifact.IoSchema;
+import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -44,6 +51,7 @@ import io.vertx.core.Vertx;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,11 +61,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
@@ -122,7 +134,11 @@ class GatewayHostTest {
     }
 
     private static ModelVersion version(VersionId id, Artifact... artifacts) {
-        return new ModelVersion(DIGITS, id, "", List.of(artifacts), new IoSchema(List.of(), List.of()),
+        return version(DIGITS, id, artifacts);
+    }
+
+    private static ModelVersion version(ModelName model, VersionId id, Artifact... artifacts) {
+        return new ModelVersion(model, id, "", List.of(artifacts), new IoSchema(List.of(), List.of()),
                 Lineage.unknown(),
                 new TreeMap<>(), List.of(), true, Optional.empty(), Instant.EPOCH, 1);
     }
@@ -138,6 +154,67 @@ class GatewayHostTest {
     @Test
     void what_training_showed_comes_with_the_version_whatever_the_order_of_its_artifacts() throws Exception {
         assertThat(installedWith(ReferenceBlob.write(new RecordJson(), PROFILE))).contains(PROFILE);
+    }
+
+    private static void until(BooleanSupplier holds) throws InterruptedException {
+        for (Instant end = Instant.now().plusSeconds(60); !holds.getAsBoolean(); Thread.sleep(10)) {
+            assertThat(Instant.now()).isBefore(end);
+        }
+    }
+
+    /** Runs ONNX once it may. */
+    private record Waiting(CompletableFuture<Void> may, CompletableFuture<Void> asked) implements Runner {
+        Waiting() {
+            this(new CompletableFuture<>(), new CompletableFuture<>());
+        }
+
+        @Override
+        public LoadedModel load(WantedVersion wanted) throws ModelLoadException {
+            asked.complete(null);
+            may.join();
+            return ONNX.load(wanted);
+        }
+
+        @Override
+        public boolean needsFile() {
+            return true;
+        }
+    }
+
+    @Test
+    void a_model_moves_to_its_new_backend_while_that_of_another_still_loads() throws Exception {
+        var other = new ModelName("other");
+        var link = (RegistryLink) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[]{RegistryLink.class}, (_, method, _) -> method.getName().equals("registration")
+                        ? Registration.NONE
+                        : CompletableFuture.completedFuture(new RegistryAnswer.NotNow<>("no node")));
+        var slow = new Waiting();
+        var quick = new Waiting();
+        quick.may().complete(null);
+        hosting((host, gateway) -> {
+            var steering = new Steering(gateway, new ScriptedTraffic(new FakeRouter(), () -> 0, 0, Map.of()),
+                    Optional.empty());
+            BiFunction<String, Runner, Entry> entry = (models, runner) -> new Entry(
+                    new RegionPolicy.Selector(List.of(models), List.of()), Optional.of(runner), steering,
+                    Duration.ofMinutes(2));
+            var backends = new Backends(List.of(entry.apply("*", ONNX)), _ -> Map.of());
+            var byModel = new HostByModel(backends, host, link, Optional::empty);
+            byModel.install(version(DIGITS, V1, model()));
+            byModel.install(version(other, V1, model()));
+
+            backends.replace(List.of(entry.apply("other", slow), entry.apply("*", ONNX)));
+            assertThat(byModel.follow()).isFalse();
+            assertThat(slow.asked()).succeedsWithin(Duration.ofMinutes(1));
+            backends.replace(List.of(entry.apply("other", slow), entry.apply("*", quick)));
+            assertThat(byModel.follow()).isFalse();
+            until(() -> byModel.troubles().count() == 1);
+            assertThat(host.runsElsewhere(DIGITS, V1, quick)).isFalse();
+            assertThat(byModel.troubles()).singleElement().asString().startsWith("other v1 still runs");
+
+            slow.may().complete(null);
+            until(byModel::follow);
+            return assertThat(byModel.troubles().toList()).hasSize(0);
+        });
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.althing.registry.command.Command;
 import io.althing.registry.rules.StepGates;
 import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -73,6 +74,19 @@ class RestartWhileMonitoringTest {
         world.away.add(V1);
         reboot();
         assertThat(station.router.actual(DIGITS).stable()).isEmpty();
+    }
+
+    @Test
+    void a_canary_outlasts_a_long_outage_of_the_server_that_has_the_first_version_too() {
+        RolloutId id = rollOut("strategy: {canary: {steps: [{setWeight: 25}, {pause: {}}, {setWeight: 100}]}}");
+        station.host.loading = Duration.ofSeconds(20);
+        world.away.addAll(List.of(V1, V2));
+        reboot();
+        world.passes(30_000);
+        world.away.clear();
+
+        world.until("both are back", () -> world.weight(AP) == 2_500);
+        assertThat(world.state(id).active()).isTrue();
     }
 
     @Test

@@ -82,14 +82,16 @@ class WayBackTest {
     }
 
     @Test
-    void a_model_server_that_starts_slowly_during_a_canary_costs_the_region_no_stable_version() {
-        canary();
+    void a_model_server_that_starts_slowly_during_a_canary_costs_the_region_no_version() {
+        RolloutId id = canary();
         world.away.addAll(List.of(V1, V2, V3));
         reboot();
         seconds(150);
         world.away.clear();
         seconds(10);
-        assertThat(world.serves(AP, V2)).isTrue();
+        assertThat(station.router.actual(DIGITS).stable()).contains(V2);
+        assertThat(world.weight(AP)).isPositive();
+        assertThat(world.state(id).active()).isTrue();
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
+import io.althing.serving.gateway.EventLoops;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
@@ -35,7 +36,7 @@ final class OutsideGateway implements AutoCloseable {
     static final VersionId V1 = new VersionId("v1");
     static final VersionId V2 = new VersionId("v2");
 
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx = EventLoops.start();
     private final List<RequestOutcome> seen = new CopyOnWriteArrayList<>();
     private final ModelRuntime runtime;
     private final Gateway gateway;

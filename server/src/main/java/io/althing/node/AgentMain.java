@@ -40,6 +40,7 @@ import io.althing.registry.values.Region;
 import io.althing.serving.backend.Backend;
 import io.althing.serving.backend.Runners;
 import io.althing.serving.gateway.ArtifactCache;
+import io.althing.serving.gateway.EventLoops;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
 import io.althing.serving.gateway.GatewaySettings;
@@ -82,6 +83,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class AgentMain implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AgentMain.class);
+    /** How long a stop waits for running requests: a long answer of a language model. The supervisors in deploy/ allow for it. */
+    private static final Duration STREAMS = Duration.ofMinutes(2);
     private static final Duration PATIENCE = Duration.ofSeconds(3);
     private static final FeedbackJoin.Settings LABELS = new FeedbackJoin.Settings(Duration.ofMinutes(1),
             FeedbackJoin.Settings.USUAL_CAPACITY);
@@ -130,7 +133,7 @@ public final class AgentMain implements AutoCloseable {
         var telemetry = new Telemetry(LABELS, System::nanoTime);
         var watches = new Watches(meters, Clock.systemUTC());
         telemetry.labelsTo(watches);
-        Vertx vertx = Vertx.vertx();
+        Vertx vertx = EventLoops.start();
         closeStack.push(() -> vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE.toMillis(),
                 TimeUnit.MILLISECONDS));
         var runners = closeStack.push(new Runners(data.resolve("servers")));
@@ -165,7 +168,7 @@ public final class AgentMain implements AutoCloseable {
         closeStack.push(() -> {
             watch.close();
             agent.close();
-            gateway.close();
+            gateway.close(STREAMS);
             agent.store();
         });
         AgentMeters.register(meters, agent::status);

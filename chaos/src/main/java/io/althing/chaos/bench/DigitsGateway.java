@@ -12,6 +12,7 @@ import io.althing.registry.values.ModelName;
 import io.althing.registry.values.NodeId;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
+import io.althing.serving.gateway.EventLoops;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
 import io.althing.serving.gateway.GatewaySettings;
@@ -48,7 +49,7 @@ final class DigitsGateway implements AutoCloseable {
     private static final Digits IMAGES = Digits.load();
     private static final DigitsModels MODELS = DigitsModels.train(IMAGES, 42);
 
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx = EventLoops.start();
     private final ModelRuntime runtime;
     private final Path directory;
     private final Optional<Path> other;

@@ -5,6 +5,7 @@ import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
+import io.althing.serving.gateway.EventLoops;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
 import io.althing.serving.gateway.GatewaySettings;
@@ -34,7 +35,6 @@ import io.althing.watch.VersionWatch;
 import io.althing.web.SharedSecret;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
@@ -72,7 +72,7 @@ public final class GatewayProcess {
                 GatewaySettings.standard(new Region("bench"), address(arguments[1]))
                         .with(new GatewaySettings.Operations(address(arguments[2]), SharedSecret.of(TOKEN)))
                         .with(new GatewaySettings.Namers.Everybody()),
-                new GatewayParts(Vertx.vertx(),
+                new GatewayParts(EventLoops.start(),
                         new ModelProcesses(ModelProcesses.USUAL_MEMORY),
                         FileFenceStore.open(Path.of(arguments[0], "fences")),
                         watches.and(telemetry).and(new TrafficMeters(meters)), telemetry, GatewayParts.Chance.system(),

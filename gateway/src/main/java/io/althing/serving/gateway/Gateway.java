@@ -23,6 +23,7 @@ import io.althing.serving.route.TrafficRouter;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.ModelLoadException;
 import io.vertx.core.DeploymentOptions;
+import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.BindException;
@@ -70,6 +71,7 @@ public final class Gateway implements TrafficRouter {
     /** What the region serves. It does not grow while the gateway is ready, so that one more model keeps nobody from the others. */
     private volatile Set<String> expected = Set.of();
     private volatile long servingSince;
+    private volatile Duration grace = Duration.ZERO;
     private final Map<String, Supplier<String>> pages = new ConcurrentHashMap<>();
     private final Map<String, List<ArmOverride>> testers = new ConcurrentHashMap<>();
     private final Map<String, OnProbation> probations = new ConcurrentHashMap<>();
@@ -298,6 +300,11 @@ public final class Gateway implements TrafficRouter {
                 || parts.chance().nanoClock().getAsLong() - servingSince > RESTORING.toNanos());
     }
 
+    /** How long a listener that stops waits for its requests. */
+    Duration grace() {
+        return grace;
+    }
+
     BodyRoom room() {
         return hosting.room();
     }
@@ -339,19 +346,22 @@ public final class Gateway implements TrafficRouter {
                 RouterCapabilities.Observation.BUILT_IN);
     }
 
-    /** Stops listening, waits for running requests, and frees all versions. */
+    /** Closes with the time that a request has. */
     @Override
     public void close() {
-        for (String id : deployments) {
-            try {
-                parts.vertx().undeploy(id).toCompletionStage().toCompletableFuture().get(
-                        STOP_SECONDS + settings.patience().deadline().toSeconds(),
-                        TimeUnit.SECONDS);
-            } catch (ExecutionException | TimeoutException e) {
-                LOG.warn("the gateway on port {} did not stop cleanly", users.port(), e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        close(settings.patience().deadline());
+    }
+
+    /** Stops listening, waits at most so long for running requests and streams, and frees all versions. */
+    public void close(Duration patience) {
+        grace = patience;
+        try {
+            Future.join(deployments.stream().map(parts.vertx()::undeploy).toList()).toCompletionStage()
+                    .toCompletableFuture().get(STOP_SECONDS + patience.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException e) {
+            LOG.warn("the gateway on port {} did not stop cleanly", users.port(), e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
         deployments.clear();
         hosting.close();

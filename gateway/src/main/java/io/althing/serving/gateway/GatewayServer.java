@@ -37,7 +37,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -150,7 +149,7 @@ final class GatewayServer extends VerticleBase implements Relay {
     @Override
     public Future<?> stop() {
         return server
-                .map(http -> http.shutdown(shared.settings.patience().deadline().toMillis(), TimeUnit.MILLISECONDS))
+                .map(http -> http.shutdown(shared.gateway.grace()))
                 .orElseGet(Future::succeededFuture);
     }
 

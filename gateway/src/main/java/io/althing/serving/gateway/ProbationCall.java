@@ -8,10 +8,9 @@ import io.althing.serving.rest.BodyLease;
 import io.althing.serving.route.OnProbation;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
- * Tells a probation of one request. If the request is drawn and the version answers it, the previous version gets a copy, for which nobody waits and which counts
+ * Tells a probation of one request. If a repeatable request is drawn and the version answers it, the previous version gets a copy, for which nobody waits and which counts
  * for nothing else. On the request's event loop.
  */
 final class ProbationCall {
@@ -20,7 +19,7 @@ final class ProbationCall {
     private final OnProbation.Request request;
     private final HostedVersion hosted;
     private final Optional<HostedVersion> previous;
-    /** Who gets the copy; present if the request is drawn. */
+    /** Who gets the copy; present if the request is drawn and may run twice. */
     private final Optional<HostedVersion> copyTo;
 
     /** The copy's room is taken before the result is known: if only answered requests could lack it, the failed ones would seem more than they are. */
@@ -30,8 +29,9 @@ final class ProbationCall {
         this.hosted = hosted;
         this.previous = previous;
         OnProbation.Request begun = version.begins(passage.facts().unit(), passage.now());
-        this.copyTo = previous.filter(_ -> begun.drawn() && lease.holdForCopy());
-        this.request = begun.drawn() && copyTo.isEmpty() ? begun.withdrawn() : begun;
+        boolean copied = begun.drawn() && passage.call().repeatable();
+        this.copyTo = previous.filter(_ -> copied && lease.holdForCopy());
+        this.request = copied && copyTo.isEmpty() ? begun.withdrawn() : begun;
     }
 
     /** Whether it is the version's own fault if it has no room or time for the request. */
@@ -43,35 +43,27 @@ final class ProbationCall {
     /** What the caller got; to be called once. */
     void ends(Result result) {
         if (copyTo.isPresent() && result == Result.ANSWERED) {
-            copy(copyTo.get(), this::tell);
+            copy(copyTo.get());
         } else {
             copyTo.ifPresent(_ -> lease.releaseCopy());
             tell(result);
         }
     }
 
-    /** The version's stream broke off, so nobody could step in: a copy tells whether the previous version would have failed too. */
+    /** The version has failed, and nobody could step in. The previous one is taken to answer what it is not asked. */
     void brokeOff() {
-        Optional<HostedVersion> to = copyTo.or(() -> previous.filter(_ -> lease.holdForCopy()));
-        to.ifPresentOrElse(other -> copy(other, result -> tell(switch (result) {
-            case ANSWERED -> Result.RESCUED;
-            case ANSWERED_ALONE -> Result.LOST;
-            default -> Result.NONE;
-        })), () -> tell(Result.NONE));
+        ends(Result.RESCUED);
     }
 
-    /** @param then takes the result that a request would have which the version has answered */
-    private void copy(HostedVersion to, Consumer<Result> then) {
+    private void copy(HostedVersion to) {
         Duration deadline = passage.patience(to).deadline();
         var turn = new Turn(new Turn.Question(to, false, 0, 0), passage, lease::releaseCopy,
-                (_, outcome) -> then.accept(result(outcome)));
+                (_, outcome) -> tell(result(outcome)));
         Admission admission = turn.ask(deadline);
-        if (admission != Admission.TAKEN) {
-            then.accept(admission == Admission.STUCK ? Result.ANSWERED_ALONE : Result.NONE);
-        } else if (passage.call().repeatable()) {
-            turn.endAfter(deadline.toNanos(), () -> then.accept(turn.queued() ? Result.NONE : Result.ANSWERED_ALONE));
+        if (admission == Admission.TAKEN) {
+            turn.endAfter(deadline.toNanos(), () -> tell(turn.queued() ? Result.NONE : Result.ANSWERED_ALONE));
         } else {
-            turn.beginWithin(deadline.toNanos(), () -> then.accept(Result.NONE));
+            tell(admission == Admission.STUCK ? Result.ANSWERED_ALONE : Result.NONE);
         }
     }
 

@@ -37,6 +37,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -322,24 +323,47 @@ class GatewayRelayTest {
         assertThat(ended).succeedsWithin(PATIENT);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void a_broken_stream_counts_against_a_probation_only_if_the_previous_version_answers(boolean answers)
-            throws Exception {
+    @Test
+    void a_probation_judges_streams_without_asking_the_previous_version_too() throws Exception {
         var probation = new OnProbation(V1, V2, new ProbationEvidence(new Boundary.Absolute(new BigDecimal("0.01"))));
         bed.gateway.probation(DIGITS, Optional.of(probation));
-        Future<Got> call = bed.post("/raw", "");
-        HttpServerRequest asked = next(bed.asked);
-        asked.response().setChunked(true).write("half").onComplete(_ -> asked.connection().close());
-        assertThat(call.await().body()).isEqualTo("half" + BROKEN);
+        for (boolean breaks : List.of(true, false, true)) {
+            Future<Got> call = bed.post("/raw", "");
+            HttpServerRequest asked = next(bed.asked);
+            assertThat(asked.path()).isEqualTo("/" + V1);
+            asked.response().setChunked(true).write("half")
+                    .compose(_ -> breaks ? asked.connection().close() : asked.response().end());
+            assertThat(call.await().body()).isEqualTo(breaks ? "half" + BROKEN : "half");
+        }
 
-        HttpServerRequest copy = next(bed.asked);
-        assertThat(copy.path()).isEqualTo("/" + V2);
-        copy.response().setStatusCode(answers ? 200 : 500).end("whole").await();
-        // both wait: for the end of the copy, and for the event loop
-        bed.gateway.uninstall(DIGITS, V2);
-        answered(bed.post(INFER, ROW));
+        assertThat(probation.read(ProbationEvidence::pairs).pairs()).isEqualTo("0+");
+        assertThat(bed.asked).isEmpty();
+    }
 
-        assertThat(probation.rescued()).isEqualTo(answers ? 1 : 0);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 1_000})
+    void a_wish_for_h2c_is_answered_in_http_1_1_however_its_bytes_arrive(int piece) throws IOException {
+        byte[] wish = """
+                PUT /v2/health/live HTTP/1.1
+                Host: a
+                Connection: Upgrade, HTTP2-Settings
+                Upgrade: h2c
+                HTTP2-Settings: AAMAAABk
+
+                GET /v2/health/live HTTP/1.1
+                Host: a
+                Connection: close
+
+                """.replace("\n", "\r\n").getBytes(StandardCharsets.US_ASCII);
+        try (var socket = new Socket(InetAddress.getLoopbackAddress(), bed.port)) {
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout((int) PATIENT.toMillis());
+            for (int at = 0; at < wish.length; at += piece) {
+                socket.getOutputStream().write(wish, at, Math.min(piece, wish.length - at));
+            }
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
+                    .startsWith("HTTP/1.1 405").contains("HTTP/1.1 200");
+        }
     }
 }

@@ -47,7 +47,7 @@ class GatewayTlsTest {
         authority.issue(AGENT, Duration.ofHours(1), own);
         var address = new GatewaySettings.Address("127.0.0.1", 0,
                 Optional.of(new GatewaySettings.Certificate(own.certificate(), own.key())));
-        Vertx vertx = Vertx.vertx();
+        Vertx vertx = EventLoops.start();
         try (Gateway gateway = new Gateway(GatewaySettings.standard(Gateways.EU, address),
                 new GatewayParts(vertx, new FakeModels(), new MemoryFences(), TrafficObserver.none(),
                         FeedbackSink.none(), GatewayParts.Chance.system(), Optional.empty()))) {

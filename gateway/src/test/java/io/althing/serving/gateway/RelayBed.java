@@ -54,7 +54,7 @@ final class RelayBed implements AutoCloseable {
     static final String ANSWER = json("{'outputs':[{'name':'y','datatype':'BYTES','shape':[1],'data':['süß']}]}");
     static final String BROKEN = "[broken]";
 
-    final Vertx vertx = Vertx.vertx();
+    final Vertx vertx = EventLoops.start();
     /** Requests for an answer; the server answers all others itself. */
     final BlockingQueue<HttpServerRequest> asked = new LinkedBlockingQueue<>();
     final BlockingQueue<RequestOutcome> seen = new LinkedBlockingQueue<>();

@@ -8,6 +8,7 @@ import static io.althing.serving.route.TrafficRouterContract.V2;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.althing.registry.values.VersionId;
+import io.althing.serving.gateway.EventLoops;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
@@ -78,7 +79,7 @@ public abstract class ProtocolBed {
     protected Duration timeout = Duration.ofSeconds(5);
     protected String serverPath = "";
 
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx = EventLoops.start();
     private final Context caller = vertx.getOrCreateContext();
     private final HttpClient client = vertx.createHttpClient(
             new HttpClientOptions().setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false));

@@ -5,6 +5,7 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
+import io.althing.serving.gateway.EventLoops;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
@@ -47,7 +48,7 @@ public final class ChatBed implements AutoCloseable {
     public final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     /** Of the versions that are installed next. */
     public OpenAiSettings settings = OpenAiSettings.USUAL;
-    private final Vertx vertx = Vertx.vertx();
+    private final Vertx vertx = EventLoops.start();
     private final Path directory;
     private long index;
 

@@ -25,6 +25,8 @@ import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -279,6 +282,21 @@ class OpenAiRoutesTest {
             String all = new String(running.readAllBytes(), StandardCharsets.UTF_8);
             assertThat(events(all)).hasSize(102);
             assertThat(all).endsWith("data: [DONE]\n\n");
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try") // the idle connection is only held
+    void a_gateway_that_stops_waits_for_a_running_stream_but_not_for_an_idle_caller() throws Exception {
+        canary(INSTANT);
+        bed.server.with("v2", INSTANT.saying(100).paced(Duration.ZERO, Duration.ofMillis(10)));
+
+        try (var idle = new Socket(InetAddress.getLoopbackAddress(), bed.port);
+                InputStream running = open(CANARYS_USER).body()) {
+            var stopped = CompletableFuture.runAsync(() -> bed.gateway.close(Duration.ofMinutes(2)));
+
+            assertThat(new String(running.readAllBytes(), StandardCharsets.UTF_8)).endsWith("data: [DONE]\n\n");
+            assertThat(stopped).succeedsWithin(Duration.ofMinutes(1));
         }
     }
 

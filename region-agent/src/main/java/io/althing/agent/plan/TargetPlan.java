@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -348,12 +349,17 @@ public final class TargetPlan {
         return target.actual().flatMap(ServingTarget.Actual::stable).equals(target.stable());
     }
 
-    /** An outage costs the region no version: it goes further back only from one that it was sent to, and only to one that does load. */
+    /**
+     * An outage costs the region no version: it goes further back only from one that it was sent to, and only to one that does load. It keeps a canary
+     * that fails like the stable version.
+     */
     private static List<AgentAction> unservable(AgentPlan.Situation now, ServingTarget target, RouteTarget wanted) {
         boolean waits = furtherBack(now, target).filter(v -> servedBefore(target) || !hosted(now, wanted, v))
                 .isPresent();
+        Predicate<VersionId> failing = v -> now.local().failing().contains(new LocalState.Hosted(target.model(), v));
         return Stream
-                .concat(wanted.canary().map(CanaryShare::version).stream(),
+                .concat(wanted.canary().map(CanaryShare::version)
+                        .filter(v -> !(failing.test(v) && wanted.stable().filter(failing).isPresent())).stream(),
                         wanted.stable().filter(v -> !waits).stream())
                 .filter(v -> target.fault().filter(f -> f.version().equals(v)).isEmpty())
                 .flatMap(v -> Optional

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Stopping {
     private static final Duration TO_START = Duration.ofSeconds(2);
-    /** Supervisors that wait for less kill the process, which costs nothing but a longer next start. */
-    private static final Duration TO_CLOSE = Duration.ofMinutes(1);
+    /** Enough for an agent's streams. Supervisors that wait for less kill the process. */
+    private static final Duration TO_CLOSE = Duration.ofSeconds(150);
 
     private final Thread main;
     private final Duration toStart;
@@ -55,7 +55,7 @@ final class Stopping {
         return interrupted;
     }
 
-    /** Asks the process to end and returns when it has, or after a minute. */
+    /** Asks the process to end and returns when it has, or after {@link #TO_CLOSE}. */
     void stopAndWait() {
         request();
         try {
