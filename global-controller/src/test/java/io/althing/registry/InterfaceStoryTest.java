@@ -6,6 +6,7 @@ import io.althing.registry.artifact.InterfaceChange;
 import io.althing.registry.artifact.IoSchema;
 import io.althing.registry.artifact.IoSchema.Tensor;
 import io.althing.registry.command.Command;
+import io.althing.registry.refusal.CatalogRefusal;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import java.util.List;
@@ -95,7 +96,7 @@ class InterfaceStoryTest {
         var required = new IoSchema(List.of(INPUT, REQUIRED_AGE), EXTENDED.outputs());
 
         assertThat(new InterfaceChange(EXTENDED, required).breaks())
-                .containsExactly("input 'age' is no longer optional");
+                .containsExactly(CatalogRefusal.TENSOR_NO_LONGER_OPTIONAL.of("input", "age"));
         assertThat(new InterfaceChange(required, EXTENDED).breaks()).hasSize(1);
     }
 }

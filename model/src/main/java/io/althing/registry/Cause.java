@@ -3,6 +3,7 @@ package io.althing.registry;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.PolicySet;
+import io.althing.registry.refusal.Reason;
 import io.althing.registry.refusal.Refusal;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -31,6 +32,17 @@ public sealed interface Cause {
         /** @param facts causes, names and numbers; a collection of names is one fact, and an empty {@code Optional} says nothing */
         public static Refused of(Refusal kind, Object... facts) {
             return new Refused(kind.name(), Stream.of(facts).map(Refused::fact).toList());
+        }
+
+        public static Refused of(Reason reason) {
+            return of(reason.kind(), reason.facts().toArray());
+        }
+
+        /** One after the other; empty if there is none. */
+        public static Optional<Cause> all(List<Reason> reasons) {
+            return reasons.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Several(reasons.stream().<Cause>map(Refused::of).toList()));
         }
 
         private static Cause fact(Object fact) {
@@ -140,32 +152,7 @@ public sealed interface Cause {
     record PoliciesUndecided(int voters, int regions) implements OfVote {}
 
     /** A field of a policy that does not fit the cluster or the other policies. */
-    record PolicyFault(String field, String value, OfPolicy problem) implements Cause {}
-
-    /** What is wrong with such a field. */
-    sealed interface OfPolicy extends Cause {}
-
-    record OutOfRange() implements OfPolicy {}
-
-    record UnknownRegion() implements OfPolicy {}
-
-    record EmptyWave() implements OfPolicy {}
-
-    record InTwoWaves() implements OfPolicy {}
-
-    record InNoWave() implements OfPolicy {}
-
-    record TooManyUntrusted(int regions, int most) implements OfPolicy {}
-
-    record NoVotes() implements OfPolicy {}
-
-    /** @param votes those of all regions together */
-    record QuorumUnreachable(int votes) implements OfPolicy {}
-
-    /** The region requires one that would wait for it: in a later wave, or else in lockstep. */
-    record RequiredWaits(Region region, boolean laterWave) implements OfPolicy {}
-
-    record RequiresItself() implements OfPolicy {}
+    record PolicyFault(String field, String value, Cause problem) implements Cause {}
 
     /** What became of a region or its agents. */
     sealed interface OfRegion extends Cause {}

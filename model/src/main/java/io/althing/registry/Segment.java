@@ -1,5 +1,7 @@
 package io.althing.registry;
 
+import io.althing.registry.refusal.CatalogRefusal;
+import io.althing.registry.refusal.Refusal;
 import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +16,7 @@ import java.util.regex.Pattern;
 public record Segment(ModelName model, String name, String attribute, List<String> values, ModelName servedBy,
         long revision) {
     private static final Pattern WORD = Pattern.compile("[a-z0-9][a-z0-9_-]{0,31}");
-    private static final String WORDS = "use a lower-case letter or digit, then up to 31 of those, dashes or underscores";
+
     private static final Pattern VALUE = Pattern.compile("[^,=\\x00-\\x20\\x7f]{1,64}");
     private static final int LONGEST_MODEL = 128;
 
@@ -50,23 +52,23 @@ public record Segment(ModelName model, String name, String attribute, List<Strin
     public static Optional<Rejection.InvalidField> fault(ModelName model, String name, String attribute,
             List<String> values) {
         if (!WORD.matcher(name).matches()) {
-            return invalid("name", name, WORDS);
+            return invalid("name", name, CatalogRefusal.SEGMENT_WORD);
         }
         if (model.value().length() + name.length() >= LONGEST_MODEL) {
             return invalid("name", name,
-                    "MODEL.SEGMENT may have " + LONGEST_MODEL + " characters; choose a shorter name");
+                    CatalogRefusal.SEGMENT_NAME_TOO_LONG, LONGEST_MODEL);
         }
         if (!WORD.matcher(attribute).matches()) {
-            return invalid("attribute", attribute, WORDS);
+            return invalid("attribute", attribute, CatalogRefusal.SEGMENT_WORD);
         }
         return values.isEmpty()
-                ? invalid("values", "", "give at least one value")
+                ? invalid("values", "", CatalogRefusal.NO_SEGMENT_VALUE)
                 : values.stream().filter(VALUE.asMatchPredicate().negate()).findFirst()
                         .flatMap(value -> invalid("values", value,
-                                "use 1 to 64 characters without spaces, commas or ="));
+                                CatalogRefusal.SEGMENT_VALUE));
     }
 
-    private static Optional<Rejection.InvalidField> invalid(String field, String value, String detail) {
-        return Optional.of(new Rejection.InvalidField(field, value, detail));
+    private static Optional<Rejection.InvalidField> invalid(String field, String value, Refusal kind, Object... facts) {
+        return Optional.of(new Rejection.InvalidField(field, value, Cause.Refused.of(kind, facts)));
     }
 }

@@ -35,7 +35,6 @@ public final class Sentences {
             case Cause.OfAgent c -> agent(c);
             case Cause.OfVote c -> vote(c);
             case Cause.PolicyFault c -> c.field() + " " + c.value() + ": " + of(c.problem());
-            case Cause.OfPolicy c -> policy(c);
             case Cause.OfRegion c -> region(c);
             case Cause.OfOrder c -> order(c);
             case Cause.OfProgress c -> progress(c);
@@ -119,25 +118,6 @@ public final class Sentences {
                 voter + " rejects " + o.region() + "'s " + o.field() + " " + o.value() + " (" + o.bound() + ")";
             case Cause.PoliciesUndecided c ->
                 "undecided at the deadline: " + c.voters() + " of " + c.regions() + " regions voted";
-        };
-    }
-
-    private static String policy(Cause.OfPolicy cause) {
-        return switch (cause) {
-            case Cause.OutOfRange _ -> "is out of range; propose the file again to see its limits";
-            case Cause.UnknownRegion _ -> "there is no such region";
-            case Cause.EmptyWave _ -> "name the regions of each wave";
-            case Cause.InTwoWaves _ -> "is listed in two waves; name each region once";
-            case Cause.InNoWave _ -> "is listed in no wave, so no version would ever reach it";
-            case Cause.TooManyUntrusted c ->
-                "of " + c.regions() + " regions at most " + c.most() + " may lie, or nobody would be left to decide";
-            case Cause.NoVotes _ -> "a vote without any region's vote can never be decided";
-            case Cause.QuorumUnreachable c -> "can never be met; all regions together have " + c.votes() + " votes";
-            case Cause.RequiredWaits c -> c.laterWave()
-                    ? "goes in a later wave than " + c.region() + ", so neither could ever start"
-                    : "goes in the same wave as " + c.region()
-                            + ", and in lockstep each would wait for the other; put it in an earlier wave";
-            case Cause.RequiresItself _ -> "waits for itself in a circle; remove one of the requirements";
         };
     }
 

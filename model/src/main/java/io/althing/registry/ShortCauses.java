@@ -33,6 +33,7 @@ public final class ShortCauses {
             case String text -> beginning(text, Math.max(LEAST, bytes));
             case Optional<?> maybe -> maybe.map(present -> shortened(present, bytes));
             case Cause.Converted c -> new Cause.Converted(beginning(c.text(), Math.max(LEAST, bytes)), c.meanings());
+            case Cause.Refused c -> new Cause.Refused(c.kind(), each(c.facts(), bytes));
             case Cause.Several(List<Cause> all) -> new Cause.Several(several(all, bytes));
             case Cause.Pauses(List<Cause> all) -> new Cause.Pauses(each(all, bytes));
             case List<?> items -> {

@@ -48,7 +48,7 @@ class CauseTest {
         Object simple = Map
                 .<Class<?>, Object>of(String.class, "some-text", int.class, 7, long.class, 7_000L, boolean.class, true,
                         BigDecimal.class, new BigDecimal("0.01"), Cause.class, new Cause.Promoted(),
-                        Cause.OfPolicy.class, new Cause.EmptyWave(), RolloutId.class,
+                        RolloutId.class,
                         new RolloutId(ULID), RollbackVoteId.class, new RollbackVoteId(ULID))
                 .get(raw);
         if (simple != null || raw.isEnum()) {

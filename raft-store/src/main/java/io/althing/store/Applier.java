@@ -9,6 +9,7 @@ import io.althing.codec.Codecs;
 import io.althing.codec.ProposalCodec;
 import io.althing.codec.StateCodec;
 import io.althing.registry.BuildTooOld;
+import io.althing.registry.Cause;
 import io.althing.registry.Clock;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.MovedState;
@@ -19,6 +20,7 @@ import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
 import io.althing.registry.command.Bounds;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Registry;
 import io.althing.registry.values.Sha256;
@@ -56,7 +58,7 @@ import org.slf4j.LoggerFactory;
 public final class Applier {
     private static final int FORMAT = 2;
     private static final Rejection UNREADABLE = new Rejection.NotNow("unreadable",
-            "the registry cannot read this request; nothing was changed");
+            Cause.Refused.of(RequestRefusal.UNREADABLE));
     private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
     private final KeyValue store;
@@ -321,7 +323,7 @@ public final class Applier {
             if (!before.body().equals(decoded.body())) {
                 String id = decoded.proposal().requestId();
                 return refused(new Rejection.RequestIdReused(id,
-                        "request id '" + id + "' was used for another request; choose a new one"));
+                        Cause.Refused.of(RequestRefusal.REQUEST_ID_REUSED, id)));
             }
             Outcome outcome = before.rejection().<Outcome>map(Outcome.Rejected::new)
                     .orElseGet(() -> new Outcome.Accepted(List.of()));

@@ -4,6 +4,7 @@ import io.althing.audit.EntryBundle;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.ProposalCodec;
 import io.althing.registry.BuildTooOld;
+import io.althing.registry.Cause;
 import io.althing.registry.Clock;
 import io.althing.registry.Rejection;
 import io.althing.registry.RequestMemory;
@@ -14,6 +15,7 @@ import io.althing.registry.command.EntryLinks;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.command.Proposal;
+import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Registry;
 import io.althing.registry.values.Sha256;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Evaluator {
     public static final Rejection IMPOSSIBLE = new Rejection.NotNow("cannot-be-done",
-            "the registry cannot carry out this request; nothing was changed. Please report it: the log of each node says why");
+            Cause.Refused.of(RequestRefusal.IMPOSSIBLE));
     private static final Logger LOG = LoggerFactory.getLogger(Evaluator.class);
 
     private final Registry registry;
@@ -161,7 +163,7 @@ public final class Evaluator {
     }
 
     private static Rejection tooLong(int length) {
-        return new Rejection.InvalidField("command", length + " bytes", "its audit entry would have " + length
-                + " bytes; at most " + EntryBundle.MAX_ENTRY_BYTES + " fit, so shorten texts or lists");
+        return new Rejection.InvalidField("command", length + " bytes",
+                Cause.Refused.of(RequestRefusal.ENTRY_TOO_LONG, length, EntryBundle.MAX_ENTRY_BYTES));
     }
 }

@@ -6,7 +6,6 @@ import io.althing.codec.RecordJson;
 import io.althing.registry.policy.Boundary;
 import io.althing.registry.policy.FieldFault;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.policy.MetricFaults;
 import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.RegionPolicy;
@@ -202,19 +201,12 @@ public final class PolicyFile {
         return faults;
     }
 
-    /** A file's fault quotes the file in place of the fault's value, which here has the subject. */
-    private static String problem(FieldFault fault) {
-        return fault.value().equals(MetricFaults.DIFFERENT_WINDOWS)
-                ? "their labelWindows " + fault.problem()
-                : fault.problem();
-    }
-
     private static Result region(YamlDocument document, List<RegionPolicy> others, Blob file) {
         return read(document, PolicySchema.region(), Layers::region, (fields, effective) -> {
             RegionPolicy policy = RegionPolicyReader.read(fields, others);
             var faults = new ArrayList<PolicyFault>();
             for (FieldFault fault : PolicyRules.ownFaults(policy)) {
-                faults.add(document.faultAt(written(document, fault.field()), problem(fault)));
+                faults.add(document.faultAt(written(document, fault.field()), fault.problem()));
             }
             faults.addAll(directions(document, policy.analysis().metrics()));
             faults.addAll(ratios(document, policy.analysis().metrics()));

@@ -4,6 +4,7 @@ import io.althing.history.Difference;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Segment;
+import io.althing.registry.Sentences;
 import io.althing.registry.Table;
 import io.althing.registry.artifact.InterfaceChange;
 import io.althing.registry.artifact.IoSchema;
@@ -56,7 +57,7 @@ public record SchemaCheck(String warning) {
                 .flatMap(target -> target.stable().flatMap(stable -> state.get(Table.VERSIONS, Table.key(main, stable)))
                         .flatMap(served -> Segments
                                 .difference(served.ioSchema(), typed, target.additions().orElse(IoSchema.EMPTY))
-                                .map(how -> refused(main + " " + served.version(), how)))
+                                .map(how -> refused(main + " " + served.version(), Sentences.of(how))))
                         .stream());
     }
 

@@ -156,9 +156,7 @@ public record PolicyCheck(List<Fault> faults, List<String> warnings, List<FieldC
         }
 
         private static String words(FieldFault fault) {
-            return fault.problem().startsWith("is ")
-                    ? fault.field() + ": " + fault.value() + " " + fault.problem()
-                    : fault.field() + " is " + fault.value() + ": " + fault.problem();
+            return fault.field() + " (" + fault.value() + "): " + fault.problem();
         }
     }
 }

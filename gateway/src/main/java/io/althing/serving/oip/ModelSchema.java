@@ -59,7 +59,8 @@ public record ModelSchema(List<TensorSpec> inputs, List<TensorSpec> outputs) {
         List<String> faults = new ArrayList<>();
         compare("input", inputs, candidate.inputs, faults);
         compare("output", outputs, candidate.outputs, faults);
-        new InterfaceChange(outputsOnly(), candidate.outputsOnly()).displacement().ifPresent(faults::add);
+        new InterfaceChange(outputsOnly(), candidate.outputsOnly()).displacement()
+                .ifPresent(reason -> faults.add(reason.sentence()));
         return List.copyOf(faults);
     }
 

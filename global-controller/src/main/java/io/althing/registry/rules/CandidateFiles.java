@@ -7,10 +7,10 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.policy.PolicySet;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.PolicyRefusal;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.Sha256;
 import java.util.ArrayList;
@@ -27,7 +27,6 @@ import java.util.stream.Stream;
  * left out until whoever objected changes its file; its region keeps the policy it has, and everybody else's changes go on.
  */
 final class CandidateFiles {
-    private static final String FIRST_GLOBAL = "no global policy; an administrator proposes global.yaml";
 
     private final RegistryState state;
     private final List<Region> regions;
@@ -51,10 +50,9 @@ final class CandidateFiles {
 
         List<Cause.PolicyFault> faults(List<Region> regions) {
             GlobalPolicy all = global.orElseGet(() -> Policies.builtInGlobal(regions));
-            return Stream.concat(
-                    PolicyRanges.faults(all).stream()
-                            .map(fault -> new Cause.PolicyFault(fault.field(), fault.value(), new Cause.OutOfRange())),
-                    PolicyFit.faults(List.copyOf(policies.values()), all, regions).stream()).toList();
+            return PolicyRules.faults(List.copyOf(policies.values()), all, regions).stream()
+                    .map(fault -> new Cause.PolicyFault(fault.field(), fault.value(), Cause.Refused.of(fault.reason())))
+                    .toList();
         }
     }
 
@@ -159,14 +157,15 @@ final class CandidateFiles {
     }
 
     /** Whose policy keeps the first agreement waiting, and why; empty once a set of policies is active. */
-    List<String> missing() {
-        var missing = new ArrayList<String>();
+    List<Cause> missing() {
+        var missing = new ArrayList<Cause>();
         if (next.global().isEmpty()) {
-            missing.add(FIRST_GLOBAL);
+            missing.add(Cause.Refused.of(PolicyRefusal.NO_GLOBAL_POLICY));
         }
         regions.stream().filter(r -> !next.policies().containsKey(r) && Presence.takesPart(state, r))
                 .forEach(r -> missing.add(state.get(Table.REGION_POLICIES, r.value()).flatMap(RegionPolicyFile::leftOut)
-                        .map(l -> r + "'s policy is left out: " + l.why()).orElse("no policy file from " + r)));
+                        .map(l -> Cause.Refused.of(PolicyRefusal.POLICY_LEFT_OUT, r, l.cause()))
+                        .orElse(Cause.Refused.of(PolicyRefusal.NO_POLICY_FILE, r))));
         return missing;
     }
 

@@ -3,7 +3,6 @@ package io.althing.registry.rules;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Rejection;
 import io.althing.registry.Table;
 import io.althing.registry.TagText;
 import io.althing.registry.VersionDetails;
@@ -13,6 +12,7 @@ import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Texts;
 import io.althing.registry.values.VersionId;
@@ -90,12 +90,12 @@ final class CatalogDecisions {
     /** Why a model cannot get the name. */
     static Optional<Outcome> unfitName(DecisionContext context, ModelName model, Optional<String> title) {
         if (context.state().get(Table.MODELS, model.value()).isPresent()) {
-            return Optional.of(DecisionContext.refuse(new Rejection.AlreadyExists("model", model.value(),
-                    "model '" + title.orElse(model.value()) + "' exists already; choose another name")));
+            return Optional.of(DecisionContext.exists("model", model.value(),
+                    CatalogRefusal.MODEL_EXISTS, title.orElse(model.value())));
         }
         return title.filter(text -> !plain(text) || text.equals(model.value()) || !ModelName.of(text).equals(model))
                 .map(text -> DecisionContext.invalid("title", text,
-                        "must have no control characters, and be the one that the model's name is made from"));
+                        CatalogRefusal.TITLE_UNFIT));
     }
 
     private static Outcome edit(DecisionContext context, CatalogCommand.EditModel command) {
@@ -148,14 +148,14 @@ final class CatalogDecisions {
         return unfitTags(tags, untag)
                 .or(() -> tags.stream().filter(tag -> Texts.length(tag.value()) > CatalogCommand.TEXT)
                         .findFirst().map(tag -> DecisionContext.invalid("tags", tag.key(),
-                                "a model's tag has at most " + CatalogCommand.TEXT + " characters")));
+                                CatalogRefusal.MODEL_TAG_TOO_LONG, CatalogCommand.TEXT)));
     }
 
     private static Optional<Outcome> unfitTags(List<TagText> tags, List<String> untag) {
         return tags.stream().map(TagText::key).filter(key -> !plain(key) || untag.contains(key)).findFirst()
                 .map(key -> DecisionContext.invalid("tags", key, plain(key)
-                        ? "is to be set and deleted at once"
-                        : "a key must not be empty or have control characters"));
+                        ? CatalogRefusal.TAG_SET_AND_DELETED
+                        : CatalogRefusal.TAG_KEY_UNFIT));
     }
 
     /** Asks no table of Unicode, which differs between Java releases. */
@@ -167,7 +167,7 @@ final class CatalogDecisions {
         ModelName model = command.model();
         VersionId version = command.version().orElseGet(() -> next(context.state(), model));
         if (command.artifacts().isEmpty() && command.origin().source().filter(CatalogDecisions::plain).isEmpty()) {
-            return DecisionContext.invalid("artifacts", "[]", "a version needs at least one artifact, or a source");
+            return DecisionContext.invalid("artifacts", "[]", CatalogRefusal.NO_ARTIFACT_OR_SOURCE);
         }
         Optional<Outcome> refusal = ModelDecisions.taken(context, model, version)
                 .or(() -> command.origin().request().flatMap(request -> context.stale("request", request,
@@ -222,7 +222,7 @@ final class CatalogDecisions {
                 .filter(PromptTags.ALL::contains).findFirst()
                 .filter(_ -> "true".equals(details.tags().get(PromptTags.MARK)))
                 .map(key -> DecisionContext.invalid("tags", key,
-                        "a prompt's version never changes; register a new version"));
+                        CatalogRefusal.PROMPT_IMMUTABLE));
     }
 
     private static List<TagText.Recorded> recorded(List<TagText> tags) {
@@ -240,7 +240,7 @@ final class CatalogDecisions {
                         || all.values().stream().mapToLong(Texts::length)
                                 .sum() > TAG_TEXT)
                 .map(all -> DecisionContext.invalid("tags", all.size() + " tags",
-                        "a version has at most " + MOST_TAGS + " tags, with " + TAG_TEXT + " characters in all")));
+                        CatalogRefusal.TOO_MANY_VERSION_TAGS, MOST_TAGS, TAG_TEXT)));
     }
 
     /** The other registry's clock may be ahead. */
@@ -258,7 +258,7 @@ final class CatalogDecisions {
         List<VersionId> others = List.of();
         if (command.archiveOthers()) {
             if (!command.stage().inUse()) {
-                return DecisionContext.invalid("archiveOthers", true, "is only for the stages staging and production");
+                return DecisionContext.invalid("archiveOthers", true, CatalogRefusal.ARCHIVING_UNFIT);
             }
             others = context.state()
                     .range(Table.VERSIONS_BY_STAGE, VersionDetails.ofStage(command.model(), command.stage()),
@@ -268,7 +268,7 @@ final class CatalogDecisions {
         }
         if (others.size() > MOST_ARCHIVED) {
             return DecisionContext.invalid("archiveOthers", true,
-                    "more than " + MOST_ARCHIVED + " other versions have that stage; archive some of them first");
+                    CatalogRefusal.TOO_MANY_TO_ARCHIVE, MOST_ARCHIVED);
         }
         var event = new Event.StageDeclared(command.model(), command.version(), command.stage(), others);
         return Pointers.refusal(context, command.model(), command.version()).filter(_ -> command.stage().inUse())

@@ -1,11 +1,11 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.Cause;
-import io.althing.registry.Rejection;
 import io.althing.registry.Table;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.AccessRefusal;
 import io.althing.registry.region.Genesis;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class ClusterDecisions {
             case Command.FormCluster c -> form(context, c, level);
             case Command.RecordMembership c -> membership(context, c);
             case Command.RaiseFeatureLevel _ -> DecisionContext.notNow("feature-level",
-                    "the feature level changes only when the nodes hand their state over to a new release");
+                    AccessRefusal.LEVEL_BY_HANDOVER_ONLY);
             case Command.RenewTargets c -> renew(context, c);
             case Command.SetRegionKeys c -> keys(context, c);
             case Command.NoteDelivery c -> DecisionContext.accept(new Event.DeliveryNoted(c.webhook(), c.next()));
@@ -37,8 +37,8 @@ final class ClusterDecisions {
     static Outcome form(DecisionContext context, Command.FormCluster command, int level) {
         Optional<Genesis> present = context.state().get(Table.GENESIS, Table.ONLY);
         if (present.isPresent()) {
-            return DecisionContext.refuse(new Rejection.AlreadyExists("cluster", present.get().clusterId(),
-                    "the cluster is formed already; its genesis cannot change"));
+            return DecisionContext.exists("cluster", present.get().clusterId(),
+                    AccessRefusal.FORMED_ALREADY);
         }
         return DecisionContext.accept(new Event.ClusterFormed(command.genesis()), new Event.FeatureLevelRaised(level));
     }
@@ -60,7 +60,7 @@ final class ClusterDecisions {
         return good
                 ? DecisionContext.accept(new Event.RegionKeysSet(command.region(), command.publicKeys()))
                 : DecisionContext.invalid("publicKeys", command.publicKeys(),
-                        "a region without a key could say nothing any more; give one, or two while one follows the other");
+                        AccessRefusal.REGION_WITHOUT_KEY);
     }
 
     private static Outcome renew(DecisionContext context, Command.RenewTargets command) {
@@ -76,7 +76,7 @@ final class ClusterDecisions {
 
     static Outcome tick(DecisionContext context, Command.Tick command, int deadlines) {
         if (command.elapsedMillis() < 0) {
-            return DecisionContext.invalid("elapsedMillis", command.elapsedMillis(), "time does not run backwards");
+            return DecisionContext.invalid("elapsedMillis", command.elapsedMillis(), AccessRefusal.TIME_BACKWARDS);
         }
         long agreed = context.agreed() + Math.min(command.elapsedMillis(), LONGEST_TICK_MILLIS);
         var events = new ArrayList<Event>();

@@ -14,9 +14,6 @@ import java.util.stream.Stream;
  * shows that it is whole by YAML's end marker.
  */
 final class CutPolicyFile {
-    static final String PROBLEM = "it needs fewer approvals than the file before because a part is missing, as in a copy that was cut off."
-            + " Copy it again. If the part is meant to be gone, end the file with a line of three dots (...)";
-
     private static final Pattern END_MARKER = Pattern.compile("(?m)^\\.\\.\\.\\s*\\z");
     private static final Pattern SEPARATOR = Pattern.compile("(?m)^\\ufeff?---(?=\\s|\\z)");
     private static final Pattern COMMENT = Pattern.compile("(?m)(?:^|\\s)#.*$");

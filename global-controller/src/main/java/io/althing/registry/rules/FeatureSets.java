@@ -1,6 +1,7 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.CanaryShare;
+import io.althing.registry.Cause;
 import io.althing.registry.Dependency;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServedFeatures;
@@ -10,6 +11,7 @@ import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.CommandScope;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.values.Region;
 import java.util.List;
@@ -36,7 +38,7 @@ final class FeatureSets {
         return unknownRegion(context, command)
                 .or(() -> command.reason().isBlank()
                         ? use(state, command.features(), serving).map(why -> DecisionContext.notNow("in-use",
-                                why + "; give a reason to withdraw it all the same"))
+                                CatalogRefusal.FEATURES_IN_USE, why))
                         : Optional.empty())
                 .orElseGet(() -> serving.isEmpty()
                         ? DecisionContext.noSuch("served feature set", command.features())
@@ -44,7 +46,7 @@ final class FeatureSets {
                                 .accept(new Event.FeaturesWithdrawn(command.features(), serving, command.reason())));
     }
 
-    private static Optional<String> use(RegistryState state, Dependency features, List<Region> regions) {
+    private static Optional<Cause> use(RegistryState state, Dependency features, List<Region> regions) {
         return TableScan.of(state, Table.TARGETS, "").filter(target -> regions.contains(target.region()))
                 .flatMap(target -> Stream
                         .of(target.stable().stream(), target.canary().map(CanaryShare::version).stream(),
@@ -52,11 +54,11 @@ final class FeatureSets {
                         .flatMap(versions -> versions)
                         .filter(version -> state.get(Table.VERSIONS, Table.key(target.model(), version))
                                 .filter(found -> found.lineage().allFeatures().contains(features)).isPresent())
-                        .map(version -> target.model() + " " + version + " needs " + features + ", and "
-                                + target.region()
-                                + (target.names(version) || target.lingering().contains(version)
-                                        ? " serves it"
-                                        : " may return to it in a rollback")))
+                        .<Cause>map(version -> Cause.Refused.of(
+                                target.names(version) || target.lingering().contains(version)
+                                        ? CatalogRefusal.FEATURES_SERVE
+                                        : CatalogRefusal.FEATURES_MAY_RETURN,
+                                target.model(), version, features, target.region())))
                 .findFirst();
     }
 

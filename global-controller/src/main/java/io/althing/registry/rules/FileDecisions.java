@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Cause;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
@@ -7,6 +8,7 @@ import io.althing.registry.catalog.StoredFile;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.values.Actor;
 import java.util.Arrays;
@@ -24,14 +26,14 @@ final class FileDecisions {
             return noPath(path);
         }
         if (command.size() < 0) {
-            return DecisionContext.invalid("size", command.size(), "must be 0 or more bytes");
+            return DecisionContext.invalid("size", command.size(), CatalogRefusal.NEGATIVE_SIZE);
         }
         if (!state.range(Table.FILES, path + "/", Optional.empty(), 1).isEmpty()) {
-            return DecisionContext.invalid("path", path, "is a folder; delete it first");
+            return DecisionContext.invalid("path", path, CatalogRefusal.PATH_IS_FOLDER);
         }
         for (int slash = path.indexOf('/'); slash >= 0; slash = path.indexOf('/', slash + 1)) {
             if (state.get(Table.FILES, path.substring(0, slash)).isPresent()) {
-                return DecisionContext.invalid("path", path, path.substring(0, slash) + " is a file; delete it first");
+                return DecisionContext.invalid("path", path, CatalogRefusal.FOLDER_IS_FILE, path.substring(0, slash));
             }
         }
         return foreign(context, state.get(Table.FILES, path).stream().toList()).orElseGet(() -> DecisionContext
@@ -73,8 +75,8 @@ final class FileDecisions {
         Actor actor = context.actor();
         return files.stream().filter(file -> actor.limits().isPresent() && !file.by().equals(actor.id())).findFirst()
                 .map(file -> DecisionContext.refuse(new Rejection.NotPermitted(actor.id(),
-                        context.proposal().command().getClass().getSimpleName(), "'" + file.by() + "' uploaded "
-                                + file.path() + ", and a token with limits changes only its holder's own files")));
+                        context.proposal().command().getClass().getSimpleName(),
+                        Cause.Refused.of(CatalogRefusal.FILE_OF_ANOTHER, file.by(), file.path()))));
     }
 
     private static boolean isPath(String path) {
@@ -86,7 +88,7 @@ final class FileDecisions {
     private static Outcome noPath(String path) {
         return DecisionContext.invalid("path", path,
                 StoredFile.isReserved(path)
-                        ? "the files of versions never change; use a folder other than " + StoredFile.VERSIONS
-                        : "write names joined by /, without . and .., backslashes and control characters");
+                        ? Cause.Refused.of(CatalogRefusal.PATH_RESERVED, StoredFile.VERSIONS)
+                        : Cause.Refused.of(CatalogRefusal.PATH_UNFIT));
     }
 }

@@ -1,9 +1,11 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Cause;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
 import io.althing.registry.policy.PolicyState;
+import io.althing.registry.refusal.PolicyRefusal;
 import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +20,11 @@ public final class FirstPolicies {
             return Optional.empty();
         }
         List<Region> present = Presence.all(state).stream().filter(region -> Presence.present(state, region)).toList();
-        List<String> missing = new CandidateFiles(state, present).missing();
-        return Optional.of(new Rejection.NotNow("no-policy",
-                "no rollout begins before the regions have agreed on their first policies"
-                        + (missing.isEmpty() ? "; they are voting" : ": " + String.join("; ", missing))
-                        + (state.get(Table.GLOBAL_POLICIES, Table.ONLY).isEmpty()
-                                ? ". To propose it: althing policy propose global.yaml"
-                                : ". Each region's agent proposes its file and votes. To see why one does not: althing policy show")));
+        List<Cause> missing = new CandidateFiles(state, present).missing();
+        return Optional.of(new Rejection.NotNow("no-policy", Cause.Refused.of(
+                state.get(Table.GLOBAL_POLICIES, Table.ONLY).isEmpty()
+                        ? PolicyRefusal.NO_FIRST_GLOBAL_POLICY
+                        : PolicyRefusal.NO_FIRST_AGREEMENT,
+                missing.isEmpty() ? Cause.Refused.of(PolicyRefusal.REGIONS_ARE_VOTING) : new Cause.Several(missing))));
     }
 }

@@ -1,15 +1,17 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Cause;
 import io.althing.registry.Lineage;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.Rejection;
-import io.althing.registry.Sentences;
 import io.althing.registry.Table;
 import io.althing.registry.catalog.Alias;
 import io.althing.registry.catalog.Tag;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
+import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -46,12 +48,12 @@ final class ModelDecisions {
 
     static Outcome create(DecisionContext context, Command.CreateModel command) {
         if (context.state().get(Table.MODELS, command.model().value()).isPresent()) {
-            return DecisionContext.refuse(new Rejection.AlreadyExists("model", command.model().value(),
-                    "model '" + command.model() + "' exists already; choose another name"));
+            return DecisionContext.exists("model", command.model().value(),
+                    CatalogRefusal.MODEL_EXISTS, command.model());
         }
         if (Texts.length(command.description()) > TEXT_LIMIT) {
             return DecisionContext.invalid("description", Texts.length(command.description()) + " characters",
-                    "at most " + TEXT_LIMIT + " characters");
+                    RequestRefusal.TOO_MANY_CHARACTERS, TEXT_LIMIT);
         }
         return DecisionContext.accept(new Event.ModelCreated(command.model(), command.description(), command.owner()));
     }
@@ -62,11 +64,11 @@ final class ModelDecisions {
         }
         if (!TAG_KEY.matcher(command.key()).matches()) {
             return DecisionContext.invalid("key", command.key(),
-                    "1 to 128 letters, digits, dots, dashes or underscores");
+                    CatalogRefusal.TAG_KEY_FORM);
         }
         if (Texts.length(command.value()) > TAG_LIMIT) {
             return DecisionContext.invalid("value", Texts.length(command.value()) + " characters",
-                    "at most " + TAG_LIMIT + " characters");
+                    RequestRefusal.TOO_MANY_CHARACTERS, TAG_LIMIT);
         }
         String key = Table.key(command.model(), command.key());
         Optional<Outcome> stale = context.proposal().expectedRevision().isEmpty()
@@ -103,9 +105,7 @@ final class ModelDecisions {
                 .filter(regions -> !regions.isEmpty())
                 .map(regions -> DecisionContext.refuse(new Rejection.NotPermitted(context.actor().id(),
                         context.proposal().command().getClass().getSimpleName(),
-                        "with this change of the tag " + key + ", rollouts of " + model
-                                + " would need less approval in " + Sentences.names(regions)
-                                + "; ask an admin to make it")));
+                        Cause.Refused.of(CatalogRefusal.TAG_SPARES_APPROVALS, key, model, regions))));
     }
 
     static Outcome register(DecisionContext context, Command.RegisterVersion command) {
@@ -117,10 +117,10 @@ final class ModelDecisions {
             return taken.get();
         }
         if (command.artifacts().isEmpty()) {
-            return DecisionContext.invalid("artifacts", "[]", "a version needs at least one artifact");
+            return DecisionContext.invalid("artifacts", "[]", CatalogRefusal.NO_ARTIFACT);
         }
         if (command.ioSchema().isIncompleteFor(command.artifacts())) {
-            return DecisionContext.invalid("ioSchema", "empty", "name at least one input and one output");
+            return DecisionContext.invalid("ioSchema", "empty", CatalogRefusal.SCHEMA_INCOMPLETE);
         }
         return unfitLineage(context, command.model(), command.lineage()).orElseGet(() -> DecisionContext
                 .accept(new Event.VersionRegistered(command.model(), command.version(), command.description(),
@@ -132,17 +132,16 @@ final class ModelDecisions {
     static Optional<Outcome> taken(DecisionContext context, ModelName model, VersionId version) {
         String key = Table.key(model, version);
         return context.state().get(Table.VERSIONS, key)
-                .map(found -> "is registered already and immutable; register a new one")
+                .map(_ -> CatalogRefusal.VERSION_EXISTS)
                 .or(() -> context.state().get(Table.FORMER_VERSIONS, key)
-                        .map(former -> "was deleted or renamed, and the model's history still names it; choose another name"))
-                .map(why -> DecisionContext.refuse(new Rejection.AlreadyExists("version", key,
-                        "version '" + version + "' of model '" + model + "' " + why)));
+                        .map(_ -> CatalogRefusal.VERSION_EXISTED))
+                .map(kind -> DecisionContext.exists("version", key, kind, version, model));
     }
 
     static Optional<Outcome> unfitLineage(DecisionContext context, ModelName model, Lineage lineage) {
         return lineage.parent()
                 .filter(parent -> context.state().get(Table.VERSIONS, Table.key(model, parent)).isEmpty())
-                .map(parent -> DecisionContext.unknownName("lineage.parent", parent, "no such version of this model"))
+                .map(parent -> DecisionContext.unknownName("lineage.parent", parent, CatalogRefusal.NO_SUCH_PARENT))
                 .or(() -> Dependencies.foreign(context, lineage))
                 .or(() -> Dependencies.unfit(context.state(), model, lineage));
     }
@@ -155,11 +154,11 @@ final class ModelDecisions {
         }
         ModelVersion version = found.get();
         if (version.artifacts().isEmpty()) {
-            return DecisionContext.notNow("no-files", "version '" + key + "' has no files in the registry");
+            return DecisionContext.notNow("no-files", CatalogRefusal.NO_FILES, key);
         }
         if (version.verifiedIn().contains(command.region())) {
             return DecisionContext.notNow("already-verified",
-                    "region " + command.region() + " has verified it already");
+                    CatalogRefusal.VERIFIED_ALREADY, command.region());
         }
         var events = new ArrayList<Event>();
         events.add(new Event.ArtifactsVerified(command.model(), command.version(), command.region()));
@@ -183,8 +182,8 @@ final class ModelDecisions {
                 .filter(v -> v.verifiedIn().contains(command.region()))
                 .filter(Retention.permits(context.state(), command.region(), command.model(), context.at().time()));
         if (found.isEmpty()) {
-            return DecisionContext.notNow("still-kept", command.region() + "'s policy has it keep " + command.model()
-                    + " " + command.version() + ", or it holds none of its files");
+            return DecisionContext.notNow("still-kept", CatalogRefusal.STILL_KEPT, command.region(), command.model(),
+                    command.version());
         }
         List<Region> holders = found.get().verifiedIn().stream().filter(r -> !r.equals(command.region())).toList();
         return DecisionContext.accept(new Event.ArtifactsForgotten(command.model(), command.version(),
@@ -198,7 +197,7 @@ final class ModelDecisions {
                 .map(v -> DecisionContext
                         .accept(new Event.ArtifactsForgotten(v.model(), v.version(), command.region(), v.ready())))
                 .orElseGet(() -> DecisionContext.notNow("not-verified",
-                        command.model() + " " + command.version() + " is not verified in " + command.region()));
+                        CatalogRefusal.NOT_VERIFIED, command.model(), command.version(), command.region()));
     }
 
     static Outcome lift(DecisionContext context, Command.LiftQuarantine command) {
@@ -209,13 +208,13 @@ final class ModelDecisions {
         }
         if (command.reason().isBlank()) {
             return DecisionContext.invalid("reason", "",
-                    "say why the version may serve again; it is kept in the audit log");
+                    CatalogRefusal.NO_REASON_TO_LIFT);
         }
         return found.get().quarantineCause().isPresent()
                 ? DecisionContext.accept(new Event.VersionCleared(command.model(), command.version(),
                         context.byCaller(command.reason())))
-                : DecisionContext.notNow("not-quarantined", command.model() + " " + command.version()
-                        + " is not quarantined");
+                : DecisionContext.notNow("not-quarantined", CatalogRefusal.NOT_QUARANTINED, command.model(),
+                        command.version());
     }
 
     static Outcome moveAlias(DecisionContext context, Command.MoveAlias command) {

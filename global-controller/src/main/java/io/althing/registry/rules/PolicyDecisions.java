@@ -14,6 +14,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.PolicySet;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.PolicyRefusal;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.Sha256;
 import java.util.ArrayList;
@@ -54,19 +55,19 @@ final class PolicyDecisions {
         Optional<RegionPolicyFile> present = context.state().get(Table.REGION_POLICIES, region.value());
         long revision = present.map(RegionPolicyFile::revision).orElse(0L);
         if (command.replaces() != revision) {
-            return DecisionContext.notNow("replaced", "this file was signed to replace revision " + command.replaces()
-                    + " of region " + region + "'s policy, which is at " + revision + "; sign it again for that");
+            return DecisionContext.notNow("replaced", PolicyRefusal.SIGNED_FOR_OTHER_REVISION, command.replaces(),
+                    region, revision);
         }
         Sha256 digest = policy.digest();
         Sha256 file = command.file().digest();
         if (present.filter(p -> p.digest().equals(digest) && p.file().equals(file)).isPresent()) {
-            return DecisionContext.notNow("unchanged", "region " + region + " has proposed this very file already");
+            return DecisionContext.notNow("unchanged", PolicyRefusal.REGION_FILE_UNCHANGED, region);
         }
         if (present
                 .flatMap(before -> context.state().get(Table.BLOBS, before.file().value())
                         .filter(text -> CutPolicyFile.lowersApprovals(before.policy(), text, policy, command.file())))
                 .isPresent()) {
-            return DecisionContext.invalid("file", file, CutPolicyFile.PROBLEM);
+            return DecisionContext.invalid("file", file, PolicyRefusal.FILE_CUT_OFF);
         }
         return DecisionContext.accept(
                 new Event.RegionPolicyProposed(policy, digest, file, command.replaces(), command.signature(),
@@ -86,41 +87,43 @@ final class PolicyDecisions {
         Sha256 digest = command.policy().digest();
         Sha256 file = command.file().digest();
         if (present.filter(p -> p.digest().equals(digest) && p.file().equals(file)).isPresent()) {
-            return DecisionContext.notNow("unchanged", "this very file has been proposed already");
+            return DecisionContext.notNow("unchanged", PolicyRefusal.GLOBAL_FILE_UNCHANGED);
         }
         return DecisionContext.accept(new Event.GlobalPolicyProposed(command.policy(), digest, file, command.commit()));
     }
 
     private static Optional<Outcome> first(List<FieldFault> faults) {
-        return faults.stream().findFirst().map(f -> DecisionContext.invalid(f.field(), f.value(), f.problem()
-                + (faults.size() > 1 ? " (and " + (faults.size() - 1) + " more faults)" : "")));
+        return faults.stream().findFirst().map(f -> DecisionContext.invalid(f.field(), f.value(),
+                faults.size() > 1
+                        ? Cause.Refused.of(PolicyRefusal.MORE_FAULTS, Cause.Refused.of(f.reason()), faults.size() - 1)
+                        : Cause.Refused.of(f.reason())));
     }
 
     static Outcome assemble(DecisionContext context, Command.AssembleCandidate command) {
         PolicyState policies = context.policyState();
         if (policies.candidate() != 0) {
             return DecisionContext.notNow("candidate-open",
-                    "candidate policy set " + policies.candidate() + " is being voted on");
+                    PolicyRefusal.CANDIDATE_OPEN, policies.candidate());
         }
         if (command.policySet() != policies.active() + 1) {
             return DecisionContext.invalid("policySet", command.policySet(),
-                    "the next policy set is " + (policies.active() + 1));
+                    PolicyRefusal.NOT_THE_NEXT_POLICY_SET, policies.active() + 1);
         }
         var files = new CandidateFiles(context.state(), context.presentRegions());
         if (!files.changes()) {
             List<Event> leftOut = files.leftOut();
             return leftOut.isEmpty()
                     ? DecisionContext.notNow("nothing-changed",
-                            "no policy was changed, or those that were are left out")
+                            PolicyRefusal.NO_POLICY_CHANGED)
                     : DecisionContext.accept(leftOut);
         }
-        List<String> missing = files.missing();
+        List<Cause> missing = files.missing();
         var events = new ArrayList<>(files.leftOut());
         if (missing.isEmpty()) {
             events.add(files.candidate(context.agreed() + command.deadlineMillis()));
         }
         return events.isEmpty()
-                ? DecisionContext.notNow("files-missing", String.join("; ", missing))
+                ? DecisionContext.notNow("files-missing", new Cause.Several(missing))
                 : DecisionContext.accept(events);
     }
 
@@ -129,7 +132,7 @@ final class PolicyDecisions {
                 .filter(e -> e.state() == PolicySet.State.CANDIDATE && e.attempt() == command.attempt());
         if (found.isEmpty()) {
             return DecisionContext.notNow("no-such-candidate",
-                    "candidate " + command.policySet() + " (try " + command.attempt() + ") is not being voted on");
+                    PolicyRefusal.NO_SUCH_CANDIDATE, command.policySet(), command.attempt());
         }
         if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "vote on the candidate");
@@ -140,11 +143,11 @@ final class PolicyDecisions {
             return unfounded.get();
         }
         if (!context.presentRegions().contains(command.region())) {
-            return DecisionContext.notNow("absent", "region " + command.region() + " is marked absent and has no vote");
+            return DecisionContext.notNow("absent", PolicyRefusal.ABSENT_FROM_POLICY_VOTE, command.region());
         }
         if (candidate.votes().stream().anyMatch(v -> v.region().equals(command.region()))) {
             return DecisionContext.notNow("voted",
-                    "region " + command.region() + " has voted on this candidate already");
+                    PolicyRefusal.VOTED_ON_CANDIDATE, command.region());
         }
         var vote = new PolicySet.PolicyVote(command.region(), command.accept(), command.objections(),
                 command.signature());
@@ -160,12 +163,12 @@ final class PolicyDecisions {
     private static Optional<Outcome> unfounded(PolicySet candidate, Command.VoteOnCandidate command) {
         if (command.accept() != command.objections().isEmpty()) {
             return Optional.of(DecisionContext.invalid("objections", command.objections().size() + " in all",
-                    "a yes has none, a no names at least one"));
+                    PolicyRefusal.OBJECTIONS_UNFIT));
         }
         return command.objections().stream().map(PolicySet.Objection::region)
                 .filter(r -> r.equals(command.region()) || !candidate.changed().contains(r)).findFirst()
                 .map(r -> DecisionContext.invalid("objections.region", r,
-                        "name another region whose policy the candidate changes: " + candidate.changed()));
+                        PolicyRefusal.OBJECTION_TO_UNCHANGED, candidate.changed()));
     }
 
     /** What the votes on the candidate come to now that fewer regions count. */

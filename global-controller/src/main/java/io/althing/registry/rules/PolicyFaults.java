@@ -8,6 +8,8 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Schedule;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.PolicyRefusal;
+import io.althing.registry.refusal.Refusal;
 import io.althing.registry.values.BasisPoints;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -21,7 +23,7 @@ import java.util.regex.Pattern;
 /** What is wrong with one policy of a region whose numbers are each in their range. */
 final class PolicyFaults {
     private static final String STEPS = "spec.strategy.steps";
-    static final String NAMES = "must be a model's name, or the beginning of one and *, for example fraud-*";
+
     private static final Pattern MEASURED = Pattern.compile("accuracy|error_rate|latency_p[0-9]{1,2}");
     private static final Pattern HEADER = Pattern.compile("[A-Za-z0-9-]{1,64}");
     private static final Set<String> TAKEN = Set.of("authorization", "cookie", "host", "content-type",
@@ -49,8 +51,8 @@ final class PolicyFaults {
         return all.faults;
     }
 
-    private void fault(String field, Object value, String problem) {
-        faults.add(new FieldFault(field, value.toString(), problem));
+    private void fault(String field, Object value, Refusal kind, Object... facts) {
+        faults.add(new FieldFault(field, value, kind, facts));
     }
 
     /** Whether the text names one model, or with {@code *} at its end all whose names begin so. */
@@ -63,7 +65,7 @@ final class PolicyFaults {
         for (int i = 0; i < policy.selector().models().size(); i++) {
             String name = policy.selector().models().get(i);
             if (!named(name)) {
-                fault("spec.selector.models[" + i + "]", name, NAMES);
+                fault("spec.selector.models[" + i + "]", name, PolicyRefusal.MODEL_PATTERN);
             }
         }
     }
@@ -77,15 +79,15 @@ final class PolicyFaults {
             if (step instanceof Step.Mirror mirror) {
                 if (live) {
                     fault(at + ".mirror", BasisPoints.percent(mirror.basisPoints()),
-                            "comes after callers got answers of the canary; put it first");
+                            PolicyRefusal.LATE_MIRROR);
                 } else if (mirror.basisPoints() < 1 || mirror.basisPoints() >= BasisPoints.FULL) {
                     fault(at + ".mirror", BasisPoints.percent(mirror.basisPoints()),
-                            "must be above 0 and below 100; the others are what the copies are compared with");
+                            PolicyRefusal.MIRROR_SHARE);
                 }
             } else if (step.basisPoints() > 0 || step instanceof Step.SetWeight) {
                 if (step.basisPoints() <= before || step.basisPoints() > BasisPoints.FULL) {
                     fault(at + ".setWeight", BasisPoints.percent(step.basisPoints()),
-                            "weights must rise, from above 0 to 100");
+                            PolicyRefusal.WEIGHTS_MUST_RISE);
                 }
                 before = step.basisPoints();
                 live = true;
@@ -95,10 +97,10 @@ final class PolicyFaults {
             }
         }
         if (policy.steps().isEmpty() || policy.steps().get(0) instanceof Step.Pause) {
-            fault(STEPS, policy.steps().size() + " steps", "must begin with setWeight or mirror");
+            fault(STEPS, policy.steps().size() + " steps", PolicyRefusal.FIRST_STEP);
         }
         if (before != BasisPoints.FULL || !(policy.steps().get(policy.steps().size() - 1) instanceof Step.SetWeight)) {
-            fault(STEPS, "ends at " + BasisPoints.percent(before), "the last step must be setWeight: 100");
+            fault(STEPS, "ends at " + BasisPoints.percent(before), PolicyRefusal.LAST_STEP);
         }
     }
 
@@ -107,36 +109,37 @@ final class PolicyFaults {
                 || explore.basisPoints() >= BasisPoints.FULL) {
             fault(at + ".explore", BasisPoints.percent(explore.least()) + " to "
                     + BasisPoints.percent(explore.basisPoints()),
-                    "floor and ceiling must lie between 0 and 100, the floor first");
+                    PolicyRefusal.FLOOR_AND_CEILING);
         }
         if (policy.analysis().metrics().stream().noneMatch(
                 m -> m.name().equals(explore.metric()) && m.kind() == MetricRule.Kind.RATE)) {
             fault(at + ".explore.metric", explore.metric(),
-                    "must be the name of a metric of this policy's analysis with kind rate");
+                    PolicyRefusal.EXPLORED_METRIC);
         }
     }
 
     private void strategy() {
         Step first = policy.steps().isEmpty() ? new Step.Pause(Optional.empty()) : policy.steps().get(0);
-        String remedy = switch (policy.strategy()) {
-            case ALL_AT_ONCE, BLUE_GREEN -> policy.steps().size() > 1 ? "has the one step setWeight: 100" : "";
-            case SHADOW -> first instanceof Step.Mirror ? "" : "begins with mirrored requests";
-            case BANDIT -> first instanceof Step.Explore ? "" : "begins with a floor and a ceiling";
-            case CANARY, AB_TEST -> "";
+        Optional<Refusal> unfit = switch (policy.strategy()) {
+            case ALL_AT_ONCE, BLUE_GREEN ->
+                policy.steps().size() > 1 ? Optional.of(PolicyRefusal.ONE_STEP_ONLY) : Optional.empty();
+            case SHADOW ->
+                first instanceof Step.Mirror ? Optional.empty() : Optional.of(PolicyRefusal.BEGINS_WITH_MIRROR);
+            case BANDIT ->
+                first instanceof Step.Explore ? Optional.empty() : Optional.of(PolicyRefusal.BEGINS_WITH_EXPLORE);
+            case CANARY, AB_TEST -> Optional.empty();
         };
-        if (!remedy.isEmpty()) {
-            fault(STEPS, policy.steps().size() + " steps",
-                    PolicyRules.strategy(policy.strategy()) + " " + remedy + "; use canary for other steps");
-        }
+        unfit.ifPresent(
+                kind -> fault(STEPS, policy.steps().size() + " steps", kind, PolicyRules.strategy(policy.strategy())));
     }
 
     private void gates() {
         RegionPolicy.Gates gates = policy.gates();
         if (gates.requires().contains(policy.region())) {
-            fault("spec.gates.requires", policy.region(), "names the region itself; remove it");
+            fault("spec.gates.requires", policy.region(), PolicyRefusal.REQUIRES_ITSELF);
         }
         if (gates.requires().size() < gates.requiresPromoted().size() + gates.requiresMonitored().size()) {
-            fault("spec.gates.requires", gates.requires().size() + " regions", "name each region once");
+            fault("spec.gates.requires", gates.requires().size() + " regions", PolicyRefusal.REGION_TWICE);
         }
     }
 
@@ -146,11 +149,9 @@ final class PolicyFaults {
             String at = "spec.gates.windows[" + i + "]";
             if (Schedule.parse(window.schedule()).isEmpty()) {
                 fault(at + ".schedule", window.schedule(),
-                        "must have five fields as cron has them: minute, hour, day of"
-                                + " the month, month, day of the week; \"0 18 * * 5\" is every Friday at 18:00."
-                                + " A range ascends, so write fri-sun as 5-7");
+                        PolicyRefusal.SCHEDULE_FORM);
             } else if (!Schedule.parse(window.schedule()).get().comes()) {
-                fault(at + ".schedule", window.schedule(), "never comes; check day and month");
+                fault(at + ".schedule", window.schedule(), PolicyRefusal.SCHEDULE_NEVER_COMES);
             }
         }
     }
@@ -161,19 +162,19 @@ final class PolicyFaults {
             for (RegionPolicy.Requirement need : validation.require()) {
                 String at = "spec.validation.require." + need.metric();
                 if (!MEASURED.matcher(need.metric()).matches()) {
-                    fault(at, need.metric(), "must be accuracy, error_rate or a latency such as latency_p95");
+                    fault(at, need.metric(), PolicyRefusal.VALIDATED_METRIC);
                 }
                 boolean share = !need.metric().startsWith("latency");
                 if (need.bound().signum() < 0 || (share && need.bound().compareTo(BigDecimal.ONE) > 0)) {
-                    fault(at, need.bound().toPlainString(), share ? "must be from 0 to 1" : "must be 0ms or more");
+                    fault(at, need.bound().toPlainString(),
+                            share ? PolicyRefusal.SHARE_BOUND : PolicyRefusal.LATENCY_BOUND);
                 }
                 if (!names.add(need.metric())) {
-                    fault(at, need.metric(), "is given twice; keep one of them");
+                    fault(at, need.metric(), PolicyRefusal.GIVEN_TWICE);
                 }
             }
             if (validation.require().isEmpty()) {
-                fault("spec.validation.require", "", "is missing; say what the version must show, for example"
-                        + " accuracy: \">= 0.9\"");
+                fault("spec.validation.require", "", PolicyRefusal.NO_REQUIREMENT);
             }
         });
     }
@@ -184,10 +185,10 @@ final class PolicyFaults {
             boolean taken = TAKEN.contains(tester.header().toLowerCase(Locale.ROOT));
             if (!HEADER.matcher(tester.header()).matches() || taken) {
                 fault("spec.overrides[" + i + "].header", tester.header(),
-                        taken ? "has another meaning; use a header of your own" : "is no name of an HTTP header");
+                        taken ? PolicyRefusal.HEADER_TAKEN : PolicyRefusal.HEADER_NAME);
             }
             if (tester.value().isBlank()) {
-                fault("spec.overrides[" + i + "].value", "", "is empty, so every caller would count; name a value");
+                fault("spec.overrides[" + i + "].value", "", PolicyRefusal.NO_HEADER_VALUE);
             }
         }
     }
@@ -196,7 +197,7 @@ final class PolicyFaults {
         var seen = new HashSet<Finding>();
         for (RegionPolicy.SignalRule rule : policy.signals()) {
             if (!rule.signal().signal() || !seen.add(rule.signal())) {
-                fault("spec.signals", rule.signal(), "must be drift, anomaly, earlyWarning or risk, each once");
+                fault("spec.signals", rule.signal(), PolicyRefusal.SIGNAL_NAMES);
             }
         }
     }
@@ -212,8 +213,7 @@ final class PolicyFaults {
         if (ranged && !analysis.metrics().isEmpty() && analysis.onInconclusive() != RegionPolicy.OnInconclusive.EXTEND
                 && pauses > analysis.maxDurationMillis()) {
             fault("spec.analysis.maxDuration", PolicyRanges.duration(analysis.maxDurationMillis()),
-                    "is shorter than the steps' pauses, " + PolicyRanges.duration(pauses)
-                            + " in all, so the analysis would end before them; make it longer");
+                    PolicyRefusal.SHORTER_THAN_PAUSES, PolicyRanges.duration(pauses));
         }
     }
 
@@ -222,12 +222,12 @@ final class PolicyFaults {
         for (int share : policy.rollback().minor()) {
             if (share >= before || share < 0) {
                 fault("spec.rollback.minor.gradual", BasisPoints.percent(share),
-                        "shares must fall, from below 100 to 0");
+                        PolicyRefusal.SHARES_MUST_FALL);
             }
             before = share;
         }
         if (!policy.rollback().minor().isEmpty() && before != 0) {
-            fault("spec.rollback.minor.gradual", BasisPoints.percent(before), "must end with 0");
+            fault("spec.rollback.minor.gradual", BasisPoints.percent(before), PolicyRefusal.SHARES_END_WITH_ZERO);
         }
     }
 }

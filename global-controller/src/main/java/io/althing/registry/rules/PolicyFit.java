@@ -1,9 +1,10 @@
 package io.althing.registry.rules;
 
-import io.althing.registry.Cause;
-import io.althing.registry.Cause.PolicyFault;
+import io.althing.registry.policy.FieldFault;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.PolicyRefusal;
+import io.althing.registry.refusal.Refusal;
 import io.althing.registry.values.Region;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,14 +12,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Whether policies fit the cluster's regions and each other. The faults are causes, since a policy that is left out for one stores it. */
+/** Whether policies fit the cluster's regions and each other.  */
 final class PolicyFit {
     private static final String WAVES = "spec.waves";
     private static final String VOTES = "spec.rollbackVote.votes";
 
     private final GlobalPolicy global;
     private final List<Region> regions;
-    private final List<PolicyFault> faults = new ArrayList<>();
+    private final List<FieldFault> faults = new ArrayList<>();
 
     private PolicyFit(GlobalPolicy global, List<Region> regions) {
         this.global = global;
@@ -26,7 +27,7 @@ final class PolicyFit {
     }
 
     /** @param regions all there are */
-    static List<PolicyFault> faults(List<RegionPolicy> files, GlobalPolicy global, List<Region> regions) {
+    static List<FieldFault> faults(List<RegionPolicy> files, GlobalPolicy global, List<Region> regions) {
         var fit = new PolicyFit(global, regions);
         fit.waves();
         fit.votes();
@@ -36,16 +37,16 @@ final class PolicyFit {
 
     private void waves() {
         if (global.waves().stream().anyMatch(List::isEmpty)) {
-            fault(WAVES, "[]", new Cause.EmptyWave());
+            fault(WAVES, "[]", PolicyRefusal.EMPTY_WAVE);
         }
         var placed = new TreeSet<Region>();
         for (Region region : global.waves().stream().flatMap(List::stream).toList()) {
             if (known(WAVES, region) && !placed.add(region)) {
-                fault(WAVES, region, new Cause.InTwoWaves());
+                fault(WAVES, region, PolicyRefusal.IN_TWO_WAVES);
             }
         }
         regions.stream().filter(region -> !placed.contains(region))
-                .forEach(region -> fault(WAVES, region, new Cause.InNoWave()));
+                .forEach(region -> fault(WAVES, region, PolicyRefusal.IN_NO_WAVE));
     }
 
     private void votes() {
@@ -54,17 +55,18 @@ final class PolicyFit {
         int most = Math.max(0, (regions.size() - 1) / 2);
         if (rules.untrustedRegions() > most) {
             fault("spec.rollbackVote.untrustedRegions", rules.untrustedRegions(),
-                    new Cause.TooManyUntrusted(regions.size(), most));
+                    PolicyRefusal.TOO_MANY_UNTRUSTED, regions.size(), most);
         }
         rules.votes().keySet().forEach(region -> known(VOTES, region));
         rules.veto().forEach(region -> known("spec.rollbackVote.veto", region));
         int votes = regions.stream().mapToInt(rules::votesOf).sum();
         if (votes <= 0) {
-            fault(VOTES, 0, new Cause.NoVotes());
+            fault(VOTES, 0, PolicyRefusal.NO_VOTES);
         }
         rules.needed().filter(needed -> needed > votes)
                 .ifPresent(
-                        needed -> fault("spec.rollbackVote.quorum.votes", needed, new Cause.QuorumUnreachable(votes)));
+                        needed -> fault("spec.rollbackVote.quorum.votes", needed, PolicyRefusal.QUORUM_UNREACHABLE,
+                                votes));
     }
 
     /** No promotions may wait for each other for ever. */
@@ -76,11 +78,13 @@ final class PolicyFit {
                     ? global.barrier() != GlobalPolicy.Barrier.FREE
                     : later == 0 && global.barrier() == GlobalPolicy.Barrier.LOCKSTEP;
             if (known(field, needed) && waits) {
-                fault(field, needed, new Cause.RequiredWaits(file.region(), later > 0));
+                fault(field, needed,
+                        later > 0 ? PolicyRefusal.REQUIRED_GOES_LATER : PolicyRefusal.REQUIRED_GOES_IN_LOCKSTEP,
+                        file.region());
             }
         }
         if (reaches(file.region(), file.region(), files, new TreeSet<>())) {
-            fault(field, file.region(), new Cause.RequiresItself());
+            fault(field, file.region(), PolicyRefusal.REQUIRES_IN_A_CIRCLE);
         }
     }
 
@@ -97,12 +101,12 @@ final class PolicyFit {
     /** Notes a fault if the region is not. */
     private boolean known(String field, Region region) {
         if (!regions.contains(region)) {
-            fault(field, region, new Cause.UnknownRegion());
+            fault(field, region, PolicyRefusal.UNKNOWN_REGION);
         }
         return regions.contains(region);
     }
 
-    private void fault(String field, Object value, Cause.OfPolicy problem) {
-        faults.add(new PolicyFault(field, value.toString(), problem));
+    private void fault(String field, Object value, Refusal kind, Object... facts) {
+        faults.add(new FieldFault(field, value, kind, facts));
     }
 }

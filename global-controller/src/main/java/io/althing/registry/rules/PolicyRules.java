@@ -7,6 +7,7 @@ import io.althing.registry.policy.MetricFaults;
 import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.policy.PolicySet;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.refusal.PolicyRefusal;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.Region;
 import java.math.BigDecimal;
@@ -32,11 +33,11 @@ public final class PolicyRules {
         for (int i = 0; i < file.forModels().size(); i++) {
             String at = "forModels[" + i + "].";
             RegionPolicy its = file.forModels().get(i);
-            ownFaults(its).forEach(f -> faults.add(new FieldFault(at + f.field(), f.value(), f.problem())));
+            ownFaults(its).forEach(f -> faults.add(new FieldFault(at + f.field(), f.value(), f.reason())));
             if (!its.region().equals(file.region()) || !its.forModels().isEmpty()
                     || its.selector().equals(RegionPolicy.Selector.ALL)) {
                 faults.add(new FieldFault(at + "spec.selector", its.selector().models().toString(),
-                        "must name models or tags; only the first policy of a file is for all"));
+                        PolicyRefusal.NO_SELECTOR));
             }
         }
         return faults;
@@ -49,8 +50,7 @@ public final class PolicyRules {
                 ? Optional.empty()
                 : Optional.of(new FieldFault("spec.selector",
                         Stream.concat(selector.models().stream(), selector.tags().stream()).toList().toString(),
-                        "the first policy of a file is for all models; remove its selector, or put a policy without one"
-                                + " before it"));
+                        PolicyRefusal.FIRST_POLICY_HAS_SELECTOR));
     }
 
     /** What is wrong with one policy, without those for certain models. */
@@ -72,8 +72,8 @@ public final class PolicyRules {
      * @param regions all there are
      */
     public static List<FieldFault> faults(List<RegionPolicy> files, GlobalPolicy global, List<Region> regions) {
-        return Stream.concat(PolicyRanges.faults(global).stream(), PolicyFit.faults(files, global, regions).stream()
-                .map(fault -> new FieldFault(fault.field(), fault.value(), Sentences.of(fault.problem())))).toList();
+        return Stream.concat(PolicyRanges.faults(global).stream(), PolicyFit.faults(files, global, regions).stream())
+                .toList();
     }
 
     /** The index of the wave a region goes in; after the last if it is in none. */

@@ -8,6 +8,7 @@ import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Weight;
 import java.util.List;
@@ -40,11 +41,10 @@ final class Quotas {
             case CatalogCommand.DeclareStage _ -> events.stream()
                     .filter(event -> event instanceof Event.StageDeclared declared && heavy(state, declared))
                     .findFirst().map(_ -> DecisionContext.invalid("archiveOthers", true,
-                            "the other versions of that stage have more than 4 MB of tags; archive some of them first"));
+                            CatalogRefusal.TOO_HEAVY_TO_ARCHIVE));
             case CatalogCommand.RenameModel _,CatalogCommand.DeleteModel _ ->
                 Optional.of(Moves.pending(state)).filter(moves -> moves.all().size() >= MOST_MOVES)
-                        .map(_ -> DecisionContext.notNow("tidying", "the rows of " + MOST_MOVES
-                                + " large models that were renamed or deleted are being tidied; try again in a minute"));
+                        .map(_ -> DecisionContext.notNow("tidying", CatalogRefusal.STILL_TIDYING, MOST_MOVES));
             default -> Optional.empty();
         };
     }
@@ -62,7 +62,7 @@ final class Quotas {
                         .count();
         return more > 0 && more + state.keys(table, model + "/", Optional.empty(), MOST).size() > MOST
                 ? Optional.of(DecisionContext.invalid(noun, set.getFirst(),
-                        "a model has at most " + MOST + " " + noun + "; delete some first"))
+                        CatalogRefusal.MODEL_IS_FULL, MOST, noun))
                 : Optional.empty();
     }
 }

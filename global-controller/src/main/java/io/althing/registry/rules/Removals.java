@@ -1,13 +1,13 @@
 package io.althing.registry.rules;
 
 import io.althing.registry.CanaryShare;
+import io.althing.registry.Cause;
 import io.althing.registry.Freeze;
 import io.althing.registry.Moves;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
-import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
@@ -17,6 +17,7 @@ import io.althing.registry.catalog.Tag;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.ModelName;
@@ -37,7 +38,7 @@ public final class Removals {
         aliases(context.state(), command.model(), command.version())
                 .forEach(alias -> story.add(new Event.AliasDeleted(command.model(), alias)));
         story.add(new Event.VersionDeleted(command.model(), command.version(), command.reason()));
-        return refusal(context, command.model(), command.version(), "deleted")
+        return refusal(context, command.model(), command.version(), Cause.Refused.of(CatalogRefusal.BE_DELETED))
                 .or(() -> aliases(context.state(), command.model(), command.version()).stream()
                         .flatMap(alias -> GovernedAlias.refusal(context.state(), command.model(), alias).stream())
                         .findFirst())
@@ -53,9 +54,8 @@ public final class Removals {
                         .flatMap(segment -> TableScan.of(state, Table.VERSIONS, segment.servedBy() + "/"))
                         .filter(copy -> copy.quarantineCause().isEmpty() && Segments.sameFiles(version, copy))
                         .findFirst())
-                .map(copy -> DecisionContext.notNow("in-use", command.model() + " " + command.version()
-                        + " cannot be deleted: its quarantine also holds for " + copy.model() + " " + copy.version()
-                        + ", which has its files; delete that version first"));
+                .map(copy -> DecisionContext.notNow("in-use", CatalogRefusal.QUARANTINE_HOLDS_FOR_COPY, command.model(),
+                        command.version(), copy.model(), copy.version()));
     }
 
     static Outcome rename(DecisionContext context, CatalogCommand.RenameVersion command) {
@@ -63,14 +63,14 @@ public final class Removals {
         events.add(new Event.VersionRenamed(command.model(), command.version(), command.to()));
         aliases(context.state(), command.model(), command.version())
                 .forEach(alias -> events.add(new Event.AliasMoved(command.model(), alias, command.to())));
-        return refusal(context, command.model(), command.version(), "renamed")
+        return refusal(context, command.model(), command.version(), Cause.Refused.of(CatalogRefusal.BE_RENAMED))
                 .or(() -> ModelDecisions.taken(context, command.model(), command.to()))
                 .orElseGet(() -> DecisionContext.accept(events));
     }
 
     static Outcome tidy(DecisionContext context) {
         return Moves.pending(context.state()).isEmpty()
-                ? DecisionContext.notNow("nothing-changed", "no rows of renamed or deleted models are left")
+                ? DecisionContext.notNow("nothing-changed", CatalogRefusal.NOTHING_TO_TIDY)
                 : DecisionContext.accept(new Event.CatalogTidied());
     }
 
@@ -80,19 +80,19 @@ public final class Removals {
     }
 
     private static Optional<Outcome> refusal(DecisionContext context, ModelName model, VersionId version,
-            String act) {
+            Cause act) {
         return CatalogDecisions.stale(context, model, version).or(() -> use(context.state(), model, version)
                 .map(why -> DecisionContext.notNow("in-use",
-                        model + " " + version + " cannot be " + act + ": " + why)));
+                        CatalogRefusal.VERSION_IN_USE, model, version, act, why)));
     }
 
-    /** Why the version cannot be deleted or renamed now, for people. */
-    public static Optional<String> use(RegistryState state, ModelName model, VersionId version) {
+    /** Why the version cannot be deleted or renamed now. */
+    private static Optional<Cause> use(RegistryState state, ModelName model, VersionId version) {
         List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
         List<Region> serving = targets.stream().filter(t -> held(state, t).anyMatch(version::equals))
                 .map(ServingTarget::region).toList();
         if (!serving.isEmpty()) {
-            return Optional.of("it is served in " + Sentences.names(serving));
+            return Optional.of(Cause.Refused.of(CatalogRefusal.VERSION_SERVED, serving));
         }
         Optional<Rollout> open = open(state, model).filter(rollout -> rollout.version().equals(version)).findFirst();
         if (open.isPresent()) {
@@ -101,14 +101,13 @@ public final class Removals {
         List<Region> returning = targets.stream().filter(t -> Retention.waysBack(state, t).contains(version))
                 .map(ServingTarget::region).toList();
         if (!returning.isEmpty()) {
-            return Optional.of("a rollback may return to it in " + Sentences.names(returning));
+            return Optional.of(Cause.Refused.of(CatalogRefusal.ROLLBACK_MAY_RETURN, returning));
         }
         // a rollback without a version means this one
         return Rollouts.latest(state, model).filter(rollout -> rollout.version().equals(version))
                 .filter(rollout -> targets.stream().anyMatch(t -> t.stable().isPresent()))
-                .map(rollout -> "it is the version of the model's latest rollout, " + rollout.id()
-                        + "; try again after the next one")
-                .or(() -> Dependencies.use(state, model, version));
+                .<Cause>map(rollout -> Cause.Refused.of(CatalogRefusal.VERSION_OF_LATEST_ROLLOUT, rollout.id()))
+                .or(() -> Dependencies.use(state, model, version).map(Cause.Text::new));
     }
 
     /** What the region is to serve, and what it may still serve. */
@@ -127,8 +126,8 @@ public final class Removals {
                 .filter(rollout -> !rollout.ended(state));
     }
 
-    private static String unfinished(Rollout rollout) {
-        return "rollout " + rollout.id() + " has not ended: althing rollout show " + rollout.id();
+    private static Cause unfinished(Rollout rollout) {
+        return Cause.Refused.of(CatalogRefusal.ROLLOUT_UNFINISHED, rollout.id());
     }
 
     /** Whether agents, policies and history may know the model's versions by their names. */
@@ -137,7 +136,7 @@ public final class Removals {
     }
 
     static Outcome delete(DecisionContext context, CatalogCommand.DeleteModel command) {
-        return refusal(context, command.model(), "deleted")
+        return refusal(context, command.model(), Cause.Refused.of(CatalogRefusal.BE_DELETED))
                 .orElseGet(() -> DecisionContext.accept(new Event.ModelDeleted(command.model(), command.reason())));
     }
 
@@ -148,57 +147,55 @@ public final class Removals {
         command.title().ifPresent(title -> events.add(new Event.ModelTitled(command.to(), title)));
         return CatalogDecisions.unfitName(context, command.to(), command.title())
                 .or(() -> Optional.of(command.to()).filter(name -> hadRollout(state, name))
-                        .map(name -> DecisionContext.invalid("to", name, "a model of this name had rollouts, and"
-                                + " their history would be taken for this one's; choose another name")))
-                .or(() -> refusal(context, command.model(), "renamed"))
+                        .map(name -> DecisionContext.invalid("to", name, CatalogRefusal.NAME_HAD_ROLLOUTS)))
+                .or(() -> refusal(context, command.model(), Cause.Refused.of(CatalogRefusal.BE_RENAMED)))
                 .orElseGet(() -> DecisionContext.accept(events));
     }
 
-    private static Optional<Outcome> refusal(DecisionContext context, ModelName model, String act) {
+    private static Optional<Outcome> refusal(DecisionContext context, ModelName model, Cause act) {
         return CatalogDecisions.stale(context, model).or(() -> use(context.state(), model)
-                .map(why -> DecisionContext.notNow("in-use", model + " cannot be " + act + ": " + why)))
+                .map(why -> DecisionContext.notNow("in-use", CatalogRefusal.MODEL_IN_USE, model, act, why)))
                 .or(() -> needsAdmin(context, model, act))
                 .or(() -> frozen(context, model, act));
     }
 
-    /** Why the model cannot be deleted or renamed now, for people. */
-    public static Optional<String> use(RegistryState state, ModelName model) {
-        return Segments.use(state, model).or(() -> service(state, model)).or(() -> Dependencies.use(state, model));
+    /** Why the model cannot be deleted or renamed now. */
+    private static Optional<Cause> use(RegistryState state, ModelName model) {
+        return Segments.use(state, model).or(() -> service(state, model))
+                .or(() -> Dependencies.use(state, model).map(Cause.Text::new));
     }
 
-    static Optional<String> service(RegistryState state, ModelName model) {
+    static Optional<Cause> service(RegistryState state, ModelName model) {
         List<ServingTarget> targets = state.all(Table.TARGETS, model + "/").stream()
                 .filter(target -> held(state, target).findAny().isPresent()).toList();
-        String regions = Sentences.names(targets.stream().map(ServingTarget::region).toList());
+        List<Region> regions = targets.stream().map(ServingTarget::region).toList();
         if (targets.stream().anyMatch(target -> target.stable().isPresent() || target.canary().isPresent())) {
-            return Optional.of("it is served in " + regions + "; stop it first: althing model stop " + model
-                    + " --reason TEXT");
+            return Optional.of(Cause.Refused.of(CatalogRefusal.MODEL_SERVED, regions, model));
         }
         return targets.isEmpty()
                 ? open(state, model).findFirst().map(Removals::unfinished)
-                : Optional.of("its stop is not confirmed in " + regions);
+                : Optional.of(Cause.Refused.of(CatalogRefusal.STOP_UNCONFIRMED, regions));
     }
 
     /** A freeze names models, and would not follow. */
-    private static Optional<Outcome> frozen(DecisionContext context, ModelName model, String act) {
+    private static Optional<Outcome> frozen(DecisionContext context, ModelName model, Cause act) {
         return Freeze.active(context.state(), context.at().time()).stream()
                 .filter(freeze -> !freeze.models().isEmpty()
                         && Presence.all(context.state()).stream().anyMatch(region -> freeze.covers(model, region)))
                 .findFirst()
                 .map(freeze -> DecisionContext.notNow(Wait.FROZEN,
-                        model + " cannot be " + act + " while a freeze names it; to lift that: althing unfreeze "
-                                + freeze.id() + " --models " + model));
+                        CatalogRefusal.MODEL_FROZEN, model, act, freeze.id()));
     }
 
     /** A new model under the name has the old one's callers, and none of the tags by which policies ask for approvals. */
-    private static Optional<Outcome> needsAdmin(DecisionContext context, ModelName model, String act) {
+    private static Optional<Outcome> needsAdmin(DecisionContext context, ModelName model, Cause act) {
         if (context.actor().has(Actor.Role.ADMIN)) {
             return Optional.empty();
         }
         if (hadRollout(context.state(), model)) {
             return Optional.of(DecisionContext.refuse(new Rejection.NotPermitted(context.actor().id(),
                     context.proposal().command().getClass().getSimpleName(),
-                    model + " had a rollout, so it can be " + act + " only by an admin")));
+                    Cause.Refused.of(CatalogRefusal.REMOVAL_NEEDS_ADMIN, model, act))));
         }
         List<String> keys = context.state().all(Table.TAGS, model + "/").stream().map(Tag::key).toList();
         return Optional.of(CatalogDecisions.tagged(context, new PendingEvents(context), model, List.of(), keys))

@@ -6,6 +6,7 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
+import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.ShortCauses;
 import io.althing.registry.Table;
@@ -212,7 +213,8 @@ final class RolloutRequests {
     }
 
     private static String waiting(DecisionContext context) {
-        List<String> missing = new CandidateFiles(context.state(), context.presentRegions()).missing();
+        List<String> missing = new CandidateFiles(context.state(), context.presentRegions()).missing().stream()
+                .map(Sentences::of).toList();
         return missing.isEmpty() ? "; they are voting" : ": " + String.join("; ", missing);
     }
 

@@ -8,6 +8,7 @@ import io.althing.registry.Rejection;
 import io.althing.registry.Segment;
 import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
+import io.althing.registry.ShortCauses;
 import io.althing.registry.Table;
 import io.althing.registry.artifact.InterfaceChange;
 import io.althing.registry.artifact.IoSchema;
@@ -15,6 +16,7 @@ import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -40,24 +42,22 @@ public final class Segments {
         ModelName own = Segment.modelOf(command.model(), command.name());
         Optional<Segment> existing = Segment.heldBy(state, own);
         if (existing.isPresent()) {
-            return existing.map(segment -> DecisionContext.refuse(new Rejection.AlreadyExists("segment", segment.name(),
-                    segment.model() + " has the segment " + segment.name() + " already. To change it, "
-                            + deletion(segment))));
+            return existing.map(segment -> DecisionContext.exists("segment", segment.name(),
+                    CatalogRefusal.SEGMENT_EXISTS, segment.model(), segment.name(), deletion(segment)));
         }
         if (Segment.heldBy(state, command.model()).isPresent() || !Segment.of(state, own).isEmpty()) {
-            return Optional.of(DecisionContext.notNow("nested-segment", "a segment's model cannot have segments;"
-                    + " let the proxy state an attribute that combines both conditions"));
+            return Optional.of(DecisionContext.notNow("nested-segment", CatalogRefusal.NESTED_SEGMENT));
         }
         if (Segment.of(state, command.model()).size() >= MOST) {
-            return Optional.of(DecisionContext.notNow("too-many-segments", "a model has at most " + MOST
-                    + " segments; delete one of `althing segment list " + command.model() + "`"));
+            return Optional.of(DecisionContext.notNow("too-many-segments", CatalogRefusal.TOO_MANY_SEGMENTS, MOST,
+                    command.model()));
         }
         if (state.get(Table.MODELS, own.value()).isEmpty()) {
             return Optional.of(DecisionContext.refuse(new Rejection.NotFound("model", own.value(),
-                    "there is no model '" + own + "' for the segment's versions; create it first")));
+                    Cause.Refused.of(CatalogRefusal.NO_MODEL_FOR_SEGMENT, own))));
         }
         return Removals.service(state, own).map(why -> DecisionContext.notNow("in-use",
-                own + " would get users of " + command.model() + " without a rollout: " + why));
+                CatalogRefusal.SEGMENT_MODEL_SERVED, own, command.model(), why));
     }
 
     /** What the model served before was not approved for these users, so no rollback returns to it. */
@@ -88,13 +88,14 @@ public final class Segments {
     }
 
     /** Why a segment keeps the model from being deleted or renamed. */
-    static Optional<String> use(RegistryState state, ModelName model) {
+    static Optional<Cause> use(RegistryState state, ModelName model) {
         return Segment.heldBy(state, model).or(() -> Segment.of(state, model).stream().findFirst())
-                .map(segment -> "the segment " + segment.name() + " needs it; " + deletion(segment));
+                .map(segment -> Cause.Refused.of(CatalogRefusal.SEGMENT_NEEDS_MODEL, segment.name(),
+                        deletion(segment)));
     }
 
-    private static String deletion(Segment segment) {
-        return "delete the segment first: althing segment delete " + segment.model() + " " + segment.name();
+    private static Cause deletion(Segment segment) {
+        return Cause.Refused.of(CatalogRefusal.DELETE_SEGMENT_FIRST, segment.model(), segment.name());
     }
 
     /** Why the version, if it is a segment's, cannot answer the main model's callers in these regions. */
@@ -129,9 +130,8 @@ public final class Segments {
 
     private static Optional<Outcome> quarantined(RegistryState state, ModelVersion copy, ModelName main) {
         return quarantinedOriginal(state, copy, main).map(original -> DecisionContext.notNow("quarantined",
-                "version '" + copy.version()
-                        + "' has the files of " + main + " " + original.version() + ", which is quarantined ("
-                        + original.quarantine().orElseThrow() + "); give a reason to roll it out"));
+                CatalogRefusal.ORIGINAL_QUARANTINED, copy.version(), main, original.version(),
+                original.quarantineCause().orElseThrow()));
     }
 
     private static Optional<Outcome> unfitIn(RegistryState state, ModelVersion version, ModelName main, Region region) {
@@ -139,25 +139,25 @@ public final class Segments {
         Optional<ModelVersion> stable = target.flatMap(ServingTarget::stable)
                 .flatMap(id -> state.get(Table.VERSIONS, Table.key(main, id)));
         if (stable.isEmpty()) {
-            return Optional.of(DecisionContext.invalid("regions", region, region + " does not serve " + main
-                    + ", so the segment has no users there; roll " + main
-                    + " out first, or name other regions with --regions"));
+            return Optional
+                    .of(DecisionContext.invalid("regions", region, CatalogRefusal.MAIN_MODEL_NOT_SERVED, region, main));
         }
         return difference(stable.get().ioSchema(), version.ioSchema(),
                 target.flatMap(ServingTarget::additions).orElse(IoSchema.EMPTY))
-                .map(how -> DecisionContext.invalid("ioSchema", version.version(), "differs from that of " + main + " "
-                        + stable.get().version() + ", whose callers it would answer in " + region + ": "
-                        + DecisionContext.brief(how, 2000) + ". Register a version with the same inputs and outputs"));
+                .map(how -> DecisionContext.invalid("ioSchema", version.version(),
+                        CatalogRefusal.SEGMENT_SCHEMA_DIFFERS, main, stable.get().version(), region,
+                        ShortCauses.of(how, 2000)));
     }
 
     /** Users move both ways between the two, so they may differ only in the main model's additions, which callers cannot rely on. */
-    public static Optional<String> difference(IoSchema main, IoSchema own, IoSchema additions) {
+    public static Optional<Cause> difference(IoSchema main, IoSchema own, IoSchema additions) {
         var change = new InterfaceChange(
                 new IoSchema(without(main.inputs(), additions.inputs()), without(main.outputs(), additions.outputs())),
                 own);
-        return change.summary().or(() -> Stream.concat(without(change.added().inputs(), additions.inputs()).stream(),
-                without(change.added().outputs(), additions.outputs()).stream()).findFirst()
-                .map(tensor -> "'" + tensor.name() + "' is new (add it to the main model first)"));
+        return Cause.Refused.all(change.firstBreaks())
+                .or(() -> Stream.concat(without(change.added().inputs(), additions.inputs()).stream(),
+                        without(change.added().outputs(), additions.outputs()).stream()).findFirst()
+                        .map(tensor -> Cause.Refused.of(CatalogRefusal.TENSOR_NOT_IN_MAIN_MODEL, tensor.name())));
     }
 
     private static List<IoSchema.Tensor> without(List<IoSchema.Tensor> tensors, List<IoSchema.Tensor> additions) {

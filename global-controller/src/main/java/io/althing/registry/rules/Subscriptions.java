@@ -6,6 +6,7 @@ import io.althing.registry.access.Subscription;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.CatalogRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.values.Actor;
 import java.time.Instant;
@@ -22,7 +23,7 @@ final class Subscriptions {
         Optional<Subscription.Stored> present = context.state().get(Table.SUBSCRIPTIONS, next.id());
         if (present.isEmpty() && context.state().all(Table.SUBSCRIPTIONS, "").size() >= Subscription.MOST) {
             return DecisionContext.notNow("too-many-webhooks",
-                    "there are " + Subscription.MOST + " webhooks already; delete one first");
+                    CatalogRefusal.TOO_MANY_WEBHOOKS, Subscription.MOST);
         }
         // a node changes nothing but the encryption
         Optional<Instant> updatedAt = present.map(Subscription.Stored::updatedAt)

@@ -1,11 +1,11 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Cause;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
-import io.althing.registry.Sentences;
 import io.althing.registry.Table;
 import io.althing.registry.access.AccessToken;
 import io.althing.registry.access.RevokedToken;
@@ -14,6 +14,8 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.CommandScope;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
+import io.althing.registry.refusal.AccessRefusal;
+import io.althing.registry.refusal.PolicyRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
@@ -23,6 +25,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Who holds tokens, and what limited ones may not do. */
 final class TokenDecisions {
@@ -36,35 +39,35 @@ final class TokenDecisions {
 
     static Outcome issue(DecisionContext context, Command.IssueToken command) {
         if (context.state().get(Table.TOKENS, command.sha256().value()).isPresent()) {
-            return DecisionContext.refuse(new Rejection.AlreadyExists("token", command.sha256().value(),
-                    "this token is in use already; make another one"));
+            return DecisionContext.exists("token", command.sha256().value(),
+                    AccessRefusal.TOKEN_IN_USE);
         }
         if (context.state().get(Table.REVOKED_TOKENS, command.sha256().value()).isPresent()) {
-            return DecisionContext.refuse(new Rejection.AlreadyExists("token", command.sha256().value(),
-                    "this token was revoked for good; make another one"));
+            return DecisionContext.exists("token", command.sha256().value(),
+                    AccessRefusal.TOKEN_REVOKED);
         }
         if (command.holder().isBlank()) {
-            return DecisionContext.invalid("holder", command.holder(), "say whose token it is, by a pseudonymous id");
+            return DecisionContext.invalid("holder", command.holder(), AccessRefusal.NO_HOLDER);
         }
         if (!HOLDERS.contains(command.kind())) {
             return DecisionContext.invalid("kind", command.kind(),
-                    "only persons and services get tokens here; agents and nodes have theirs in files of their machine");
+                    AccessRefusal.HOLDER_KIND);
         }
         if (!GIVEN.containsAll(command.roles())) {
             return DecisionContext.invalid("roles", command.roles(),
-                    "a token gives the roles " + GIVEN + ", or none to read");
+                    AccessRefusal.ROLE_NOT_GIVEN, GIVEN);
         }
         Optional<String> unclear = command.limits().stream().flatMap(limits -> limits.models().stream())
                 .filter(name -> !PolicyFaults.named(name)).findFirst();
         if (unclear.isPresent()) {
-            return DecisionContext.invalid("limits.models", unclear.get(), PolicyFaults.NAMES);
+            return DecisionContext.invalid("limits.models", unclear.get(), PolicyRefusal.MODEL_PATTERN);
         }
         Optional<Instant> expires = command.expiresMillis().map(Instant::ofEpochMilli);
         if (expires.filter(end -> !end.isAfter(context.at().time())).isPresent()) {
-            return DecisionContext.invalid("expires", expires.get(), "that is in the past");
+            return DecisionContext.invalid("expires", expires.get(), AccessRefusal.EXPIRED_ALREADY);
         }
         if (expires.filter(end -> end.isAfter(LAST)).isPresent()) {
-            return DecisionContext.invalid("expires", expires.get(), "choose a time before the year 10000, or none");
+            return DecisionContext.invalid("expires", expires.get(), AccessRefusal.EXPIRES_TOO_LATE);
         }
         return DecisionContext.accept(new Event.TokenIssued(new AccessToken(command.sha256(), command.holder(),
                 command.kind(), command.roles().stream().sorted().distinct().toList(), command.limits(), expires,
@@ -91,19 +94,31 @@ final class TokenDecisions {
 
     /** Why the limits of a caller's roles forbid the command; empty if they do not. */
     static Optional<Rejection> beyondLimits(RegistryState state, Actor actor, Command command) {
-        Optional<String> beyond = actor.limits()
-                .flatMap(limits -> beyondSegment(state, limits, command).or(() -> within(state, limits, command)
-                        ? Reach.of(state, command).filter(reach -> !limits.include(reach.regions())).map(Reach::why)
-                        : Optional.of(instead(state, limits, command))));
-        return beyond.map(why -> new Rejection.NotPermitted(actor.id(), command.getClass().getSimpleName(),
-                "the roles of '" + actor.id() + "' hold for " + actor.limits().orElseThrow().words() + " only" + why));
+        return actor.limits().flatMap(limits -> {
+            Function<Optional<Cause>, Rejection> refusal = more -> new Rejection.NotPermitted(actor.id(),
+                    command.getClass().getSimpleName(),
+                    Cause.Refused.of(AccessRefusal.BEYOND_LIMITS, actor.id(), scope(limits), more));
+            Optional<Cause> segment = beyondSegment(state, limits, command);
+            if (segment.isPresent() || !within(state, limits, command)) {
+                return Optional.of(refusal.apply(segment.or(() -> instead(state, limits, command))));
+            }
+            return Reach.of(state, command).filter(reach -> !limits.include(reach.regions()))
+                    .map(reach -> refusal.apply(Optional.of(new Cause.Text(reach.why()))));
+        });
+    }
+
+    private static Cause scope(Actor.Limits limits) {
+        Object models = limits.models().isEmpty() ? Cause.Refused.of(AccessRefusal.ALL_MODELS) : limits.models();
+        return Cause.Refused.of(
+                limits.regions().isEmpty() ? AccessRefusal.MODELS_EVERYWHERE : AccessRefusal.MODELS_IN_REGIONS, models,
+                limits.regions());
     }
 
     /** What the refusal ends with if the command is about a segment, and the limits leave out one of its two models. */
-    private static Optional<String> beyondSegment(RegistryState state, Actor.Limits limits, Command command) {
+    private static Optional<Cause> beyondSegment(RegistryState state, Actor.Limits limits, Command command) {
         if (command instanceof CatalogCommand.OfSegment c) {
             var needed = new Actor.Limits(List.of(c.model().value(), c.model() + "." + c.name()), List.of());
-            return Optional.of("; this segment needs roles for " + needed.words() + " in every region")
+            return Optional.<Cause>of(Cause.Refused.of(AccessRefusal.SEGMENT_NEEDS_ROLES, scope(needed)))
                     .filter(why -> !limits.contain(needed));
         }
         Optional<ModelName> model = switch (command) {
@@ -112,27 +127,26 @@ final class TokenDecisions {
             default -> Optional.empty();
         };
         return model.flatMap(own -> Segment.heldBy(state, own)).filter(segment -> !limits.include(segment.model()))
-                .map(segment -> "; " + segment.servedBy() + " answers users of " + segment.model()
-                        + ", so it needs roles for both");
+                .map(segment -> Cause.Refused.of(AccessRefusal.SEGMENT_NEEDS_BOTH, segment.servedBy(),
+                        segment.model()));
     }
 
     /** What the refusal ends with if only the regions are beyond the limits: which they are, and what the caller can do in their own. */
-    private static String instead(RegistryState state, Actor.Limits limits, Command command) {
+    private static Optional<Cause> instead(RegistryState state, Actor.Limits limits, Command command) {
         if (command instanceof Command.OfFreezes) {
-            return "; they can begin and lift only a freeze whose --models and --regions are within that";
+            return Optional.of(Cause.Refused.of(AccessRefusal.FREEZE_WITHIN_LIMITS));
         }
         if (command instanceof CommandScope.OnRollout on) {
             return state.get(Table.ROLLOUTS, on.rollout().value()).filter(rollout -> limits.include(rollout.model()))
-                    .map(rollout -> "; rollout " + rollout.id() + " includes " + Sentences.names(
-                            rollout.scope().stream().filter(region -> !limits.regions().contains(region)).toList())
-                            + (stops(command) ? leave(state, limits, rollout) : ""))
-                    .orElse("");
+                    .map(rollout -> Cause.Refused.of(AccessRefusal.ROLLOUT_INCLUDES, rollout.id(),
+                            rollout.scope().stream().filter(region -> !limits.regions().contains(region)).toList(),
+                            leave(state, limits, rollout).filter(_ -> stops(command))));
         }
         List<Region> own = Presence.all(state).stream().filter(limits.regions()::contains).toList();
         return command instanceof CommandScope.InRegions in && in.regions().isEmpty() && !own.isEmpty()
                 && command instanceof CommandScope.OnModel on && limits.include(on.model())
-                        ? "; this is for every region. To do it in yours, add " + option(own)
-                        : "";
+                        ? Optional.of(Cause.Refused.of(AccessRefusal.FOR_EVERY_REGION, option(own)))
+                        : Optional.empty();
     }
 
     private static boolean stops(Command command) {
@@ -140,18 +154,18 @@ final class TokenDecisions {
                 || command instanceof Command.CallRollbackVote;
     }
 
-    private static String leave(RegistryState state, Actor.Limits limits, Rollout rollout) {
+    private static Optional<Cause> leave(RegistryState state, Actor.Limits limits, Rollout rollout) {
         List<Region> own = Rollouts.parts(state, rollout).stream()
                 .filter(part -> !part.left()).map(RegionRollout::region)
                 .filter(limits.regions()::contains).filter(Presence.all(state)::contains).toList();
         return own.isEmpty()
-                ? ""
-                : ". To take the version back in your regions: althing rollback " + rollout.model() + " "
-                        + rollout.version() + " " + option(own) + " --reason TEXT";
+                ? Optional.empty()
+                : Optional.of(Cause.Refused.of(AccessRefusal.TAKE_BACK_IN_OWN, rollout.model(), rollout.version(),
+                        option(own)));
     }
 
     static String option(List<Region> regions) {
-        return "--regions " + Sentences.names(regions).replace(" ", "");
+        return "--regions " + String.join(",", regions.stream().map(Region::value).toList());
     }
 
     /** A model that had a rollout may have a history in any region. */

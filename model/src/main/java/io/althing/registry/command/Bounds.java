@@ -1,8 +1,11 @@
 package io.althing.registry.command;
 
+import io.althing.registry.Cause;
 import io.althing.registry.Rejection;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.refusal.Refusal;
+import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.GitCommit;
@@ -73,7 +76,7 @@ public final class Bounds {
     }
 
     /** What is too large, too small or no text, and what would do. */
-    private record Excess(String field, String value, String bound) {
+    private record Excess(String field, String value, Cause bound) {
         Excess in(String outer) {
             return new Excess(outer + (field.isEmpty() || field.startsWith("[") ? "" : ".") + field, value, bound);
         }
@@ -104,19 +107,19 @@ public final class Bounds {
 
     private Optional<Excess> value(Object value, long most) {
         if (++values > VALUES) {
-            return excess("", "the whole request has at most " + VALUES + " values");
+            return excess("", RequestRefusal.TOO_MANY_VALUES, VALUES);
         }
         return switch (value) {
             case String text -> text(text, most == 0 ? TEXT : most);
             case Long number -> number < -WHOLE || number > (most == 0 ? WHOLE : most)
-                    ? excess("" + number, "must be a whole number of at most " + (most == 0 ? WHOLE : most))
+                    ? excess("" + number, RequestRefusal.WHOLE_NUMBER_TOO_LARGE, most == 0 ? WHOLE : most)
                     : Optional.empty();
             case BigDecimal number -> decimal(number, most);
             case Instant time -> time.isBefore(Instant.EPOCH) || time.isAfter(LATEST)
-                    ? excess("", "must be a time between the years 1970 and 9999")
+                    ? excess("", RequestRefusal.TIME_OUT_OF_RANGE)
                     : Optional.empty();
             case Blob blob -> blob.size() > (most == 0 ? BLOB : most)
-                    ? excess(blob.size() + " bytes", "at most " + (most == 0 ? BLOB : most) + " bytes")
+                    ? excess(blob.size() + " bytes", RequestRefusal.TOO_MANY_BYTES, most == 0 ? BLOB : most)
                     : Optional.empty();
             case Optional<?> maybe -> maybe.isPresent() ? value(maybe.get(), most) : Optional.empty();
             case Collection<?> items -> items(items, most == 0 ? ITEMS : most);
@@ -130,7 +133,7 @@ public final class Bounds {
 
     private Optional<Excess> items(Collection<?> items, long most) {
         if (items.size() > most) {
-            return excess(items.size() + " items", "at most " + most + " items");
+            return excess(items.size() + " items", RequestRefusal.TOO_MANY_ITEMS, most);
         }
         int index = 0;
         for (Object item : items) {
@@ -147,11 +150,11 @@ public final class Bounds {
     private Optional<Excess> text(String text, long most) {
         int length = Texts.length(text);
         if (length > most) {
-            return excess(length + " characters", "at most " + most + " characters");
+            return excess(length + " characters", RequestRefusal.TOO_MANY_CHARACTERS, most);
         }
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
-                return excess("", "holds half a character (an unpaired surrogate)");
+                return excess("", RequestRefusal.HALF_A_CHARACTER);
             }
         }
         return Optional.empty();
@@ -159,14 +162,14 @@ public final class Bounds {
 
     private static Optional<Excess> decimal(BigDecimal number, long most) {
         if (!PolicyRanges.written(number)) {
-            return excess("", "must be a number of few digits, such as 0.05");
+            return excess("", RequestRefusal.NUMBER_TOO_LONG);
         }
         return most > 0 && number.abs().compareTo(BigDecimal.valueOf(most)) > 0
-                ? excess(number.toPlainString(), "must be a number of at most " + most)
+                ? excess(number.toPlainString(), RequestRefusal.NUMBER_TOO_LARGE, most)
                 : Optional.empty();
     }
 
-    private static Optional<Excess> excess(String value, String bound) {
-        return Optional.of(new Excess("", value, bound));
+    private static Optional<Excess> excess(String value, Refusal kind, Object... facts) {
+        return Optional.of(new Excess("", value, Cause.Refused.of(kind, facts)));
     }
 }

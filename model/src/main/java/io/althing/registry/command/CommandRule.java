@@ -1,5 +1,6 @@
 package io.althing.registry.command;
 
+import io.althing.registry.refusal.AccessRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Actor.Role;
 import java.lang.annotation.ElementType;
@@ -19,30 +20,31 @@ import java.lang.annotation.Target;
 
     /** Who may give a command. */
     enum By {
-        ADMIN("an admin", Role.ADMIN), OPERATOR("an operator", Role.OPERATOR, Role.ADMIN), APPROVER(
-                "an approver", Role.APPROVER, Role.ADMIN), CONTROLLER("the controller",
-                        Role.CONTROLLER), NODE("a node", Role.NODE),
+        ADMIN(AccessRefusal.AN_ADMIN, Role.ADMIN), OPERATOR(AccessRefusal.AN_OPERATOR, Role.OPERATOR,
+                Role.ADMIN), APPROVER(
+                        AccessRefusal.AN_APPROVER, Role.APPROVER, Role.ADMIN), CONTROLLER(AccessRefusal.THE_CONTROLLER,
+                                Role.CONTROLLER), NODE(AccessRefusal.A_NODE, Role.NODE),
         /** A node, or an administrator in its place. */
-        FOUNDER("a node", Role.NODE, Role.ADMIN),
+        FOUNDER(AccessRefusal.A_NODE, Role.NODE, Role.ADMIN),
         /** An agent or node of the region the command speaks for. */
-        REGION("the region itself", Role.AGENT, Role.NODE);
+        REGION(AccessRefusal.THE_REGION, Role.AGENT, Role.NODE);
 
-        private final String words;
+        private final AccessRefusal words;
         private final Role role;
         private final Role also;
 
-        By(String words, Role role) {
+        By(AccessRefusal words, Role role) {
             this(words, role, role);
         }
 
-        By(String words, Role role, Role also) {
+        By(AccessRefusal words, Role role, Role also) {
             this.words = words;
             this.role = role;
             this.also = also;
         }
 
         /** For messages: "only … may do this". */
-        String words() {
+        AccessRefusal words() {
             return words;
         }
 

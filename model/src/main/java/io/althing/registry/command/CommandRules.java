@@ -1,6 +1,8 @@
 package io.althing.registry.command;
 
+import io.althing.registry.Cause;
 import io.althing.registry.Rejection;
+import io.althing.registry.refusal.AccessRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
 import java.util.Optional;
@@ -46,17 +48,21 @@ public final class CommandRules {
         if (command instanceof CommandScope.OfRegion own) {
             return regional(actor, command, own.region());
         }
-        return by.includes(actor) ? Optional.empty() : Optional.of(refusal(actor, command, by.words()));
+        return by.includes(actor)
+                ? Optional.empty()
+                : Optional.of(refusal(actor, command, Cause.Refused.of(by.words())));
     }
 
     private static Optional<Rejection> regional(Actor actor, Command command, Region region) {
         boolean speaks = actor.region().filter(region::equals).isPresent() && of(command).by().includes(actor);
-        return speaks ? Optional.empty() : Optional.of(refusal(actor, command, "region " + region + " itself"));
+        return speaks
+                ? Optional.empty()
+                : Optional.of(refusal(actor, command, Cause.Refused.of(AccessRefusal.ONLY_THAT_REGION, region)));
     }
 
-    private static Rejection refusal(Actor actor, Command command, String who) {
-        return new Rejection.NotPermitted(actor.id(), command.getClass().getSimpleName(), "only " + who
-                + " may do this; '" + actor.id() + "' is not; use a token with that role");
+    private static Rejection refusal(Actor actor, Command command, Cause who) {
+        return new Rejection.NotPermitted(actor.id(), command.getClass().getSimpleName(),
+                Cause.Refused.of(AccessRefusal.ROLE_LACKING, who, actor.id()));
     }
 
     private static Rule of(Command command) {

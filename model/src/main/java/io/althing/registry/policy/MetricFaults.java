@@ -1,5 +1,7 @@
 package io.althing.registry.policy;
 
+import io.althing.registry.refusal.PolicyRefusal;
+import io.althing.registry.refusal.Refusal;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** What is wrong with metrics whose numbers are each in their range: fields that do not fit each other. */
 public final class MetricFaults {
-    public static final String DIFFERENT_WINDOWS = "different labelWindows";
+
     private static final String METRICS = "spec.analysis.metrics";
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,63}");
     private static final Boundary NO_HARM = new Boundary.Absolute(BigDecimal.ZERO);
@@ -32,7 +34,7 @@ public final class MetricFaults {
             MetricRule metric = metrics.get(i);
             var one = new MetricFaults(metric, METRICS + "[" + i + "]", faults);
             if (!names.add(metric.name())) {
-                one.fault(".name", metric.name(), "names a second metric; give each its own name");
+                one.fault(".name", metric.name(), PolicyRefusal.SECOND_METRIC);
             }
             one.name();
             one.kind();
@@ -40,36 +42,36 @@ public final class MetricFaults {
             one.boundaries();
         }
         if (metrics.stream().flatMap(m -> m.labelWindowMillis().stream()).distinct().count() > 1) {
-            faults.add(new FieldFault(METRICS, DIFFERENT_WINDOWS,
-                    "must all be the same: a request is judged once, when all its labels had time to come"));
+            faults.add(new FieldFault(METRICS, metrics.size() + " in all",
+                    PolicyRefusal.DIFFERENT_LABEL_WINDOWS));
         }
         if (!metrics.isEmpty() && metrics.stream().allMatch(m -> m.mode() == MetricRule.Mode.DRY_RUN)) {
             faults.add(new FieldFault(METRICS, metrics.size() + " in all",
-                    "are all dry runs, so nothing would decide; let one of them count"));
+                    PolicyRefusal.ONLY_DRY_RUNS));
         }
         return faults;
     }
 
-    private void fault(String field, Object value, String problem) {
-        faults.add(new FieldFault(path + field, value.toString(), problem));
+    private void fault(String field, Object value, Refusal kind, Object... facts) {
+        faults.add(new FieldFault(path + field, value, kind, facts));
     }
 
     private void name() {
         if (!NAME.matcher(metric.name()).matches()) {
-            fault(".name", metric.name(), "must be a lower-case letter, then up to 63 lower-case letters, digits or _");
+            fault(".name", metric.name(), PolicyRefusal.METRIC_NAME);
         }
         boolean rate = metric.kind() == MetricRule.Kind.RATE;
         switch (MetricNames.source(metric)) {
             case REQUESTS, LABELS -> {
                 if (!rate) {
                     fault(".kind", metric.kind(),
-                            "must be rate, for " + metric.name() + " is counted; give another metric another name");
+                            PolicyRefusal.COUNTED_METRIC, metric.name());
                 }
             }
             case LATENCIES -> {
                 if (rate) {
                     fault(".kind", metric.kind(),
-                            "must be quantile or mean, for latency is measured; give another metric another name");
+                            PolicyRefusal.MEASURED_METRIC);
                 }
             }
             case BUSINESS -> {
@@ -80,32 +82,31 @@ public final class MetricFaults {
     private void kind() {
         boolean quantile = metric.kind() == MetricRule.Kind.QUANTILE;
         if (!quantile && metric.quantile().isPresent()) {
-            fault(".quantile", metric.quantile().get(), "is for kind quantile; remove it");
+            fault(".quantile", metric.quantile().get(), PolicyRefusal.ONLY_FOR_QUANTILES);
         }
         if (quantile && metric.quantile().isEmpty()) {
-            fault("", metric.name(), "quantile is missing; add it");
+            fault("", metric.name(), PolicyRefusal.NO_QUANTILE);
         }
         boolean mean = metric.kind() == MetricRule.Kind.MEAN;
         if (!mean && metric.cap().isPresent()) {
-            fault(".cap", metric.cap().get(), "is for kind mean; remove it");
+            fault(".cap", metric.cap().get(), PolicyRefusal.ONLY_FOR_MEANS);
         }
         if (mean && metric.cap().isEmpty()) {
-            fault(".cap", "", "is missing; larger values count as the cap, so that one of them cannot decide: add it, "
-                    + "for example what one request of two hundred exceeds");
+            fault(".cap", "", PolicyRefusal.NO_CAP);
         }
         if (metric.kind() != MetricRule.Kind.RATE && metric.slo().isPresent()) {
-            fault("", metric.name(), "slo is for rates; remove it or use kind rate");
+            fault("", metric.name(), PolicyRefusal.SLO_OF_NO_RATE);
         }
     }
 
     private void labelWindow() {
         if (MetricNames.source(metric) == MetricNames.Source.LABELS && metric.labelWindowMillis().isEmpty()) {
             fault(".labelWindow", "",
-                    "is missing; say how old a request must be for its label to count, for example 10m");
+                    PolicyRefusal.NO_LABEL_WINDOW);
         }
         if (MetricNames.atOnce(metric) && metric.labelWindowMillis().isPresent()) {
             fault(".labelWindow", metric.labelWindowMillis().get() + "ms",
-                    "is for metrics that need labels or come later; remove it");
+                    PolicyRefusal.NEEDLESS_LABEL_WINDOW);
         }
     }
 
@@ -117,21 +118,21 @@ public final class MetricFaults {
                 .flatMap(inner -> wider(outer, inner, metric.bad()))).filter(wider -> !wider).isPresent();
         if (narrow) {
             fault(".promoteWithin", metric.promoteWithin().orElseThrow().value().toPlainString(),
-                    "must tolerate more harm than rollbackBeyond; else one version could fail and pass at once");
+                    PolicyRefusal.BOUNDARIES_OVERLAP);
         }
     }
 
     private void fits(String field, Boundary boundary) {
         if (boundary instanceof Boundary.OddsRatio && metric.kind() != MetricRule.Kind.RATE) {
-            fault("", metric.name(), field + ".oddsRatio is for rates; use ratio");
+            fault("", metric.name(), PolicyRefusal.ODDS_OF_NO_RATE, field);
         }
         if (boundary instanceof Boundary.Absolute && metric.kind() == MetricRule.Kind.QUANTILE
                 && boundary.value().signum() > 0) {
-            fault("", metric.name(), field + ".absolute does not fit a quantile; use ratio");
+            fault("", metric.name(), PolicyRefusal.ABSOLUTE_QUANTILE, field);
         }
         if (boundary instanceof Boundary.Relative && metric.bad() == MetricRule.Bad.DECREASE
                 && boundary.value().compareTo(BigDecimal.ONE) >= 0) {
-            fault("", metric.name(), field + ".relative must be below 1 when less is worse");
+            fault("", metric.name(), PolicyRefusal.RELATIVE_TOO_LARGE, field);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.althing.registry.policy;
 
+import io.althing.registry.refusal.PolicyRefusal;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,7 +117,8 @@ public final class PolicyRanges {
 
         private void check(String field, long millis, List<FieldFault> faults) {
             if (millis < least || millis > most) {
-                faults.add(new FieldFault(field, duration(millis), "must be " + words()));
+                faults.add(new FieldFault(field, duration(millis), PolicyRefusal.OUT_OF_RANGE, duration(least),
+                        duration(most)));
             }
         }
     }
@@ -130,7 +132,7 @@ public final class PolicyRanges {
 
         private void check(String field, long value, List<FieldFault> faults) {
             if (value < least || value > most) {
-                faults.add(new FieldFault(field, "" + value, "must be " + words()));
+                faults.add(new FieldFault(field, value, PolicyRefusal.OUT_OF_RANGE, least, most));
             }
         }
     }
@@ -148,9 +150,10 @@ public final class PolicyRanges {
 
         private void check(String field, BigDecimal value, List<FieldFault> faults) {
             if (!written(value)) {
-                faults.add(new FieldFault(field, "", "must have at most " + MOST_DIGITS + " digits"));
+                faults.add(new FieldFault(field, "", PolicyRefusal.TOO_MANY_DIGITS, MOST_DIGITS));
             } else if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
-                faults.add(new FieldFault(field, value.toPlainString(), "must be " + words()));
+                faults.add(new FieldFault(field, value.toPlainString(), PolicyRefusal.OUT_OF_RANGE,
+                        least.toPlainString(), most.toPlainString()));
             }
         }
     }

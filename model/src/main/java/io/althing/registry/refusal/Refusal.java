@@ -18,6 +18,11 @@ public sealed interface Refusal permits RequestRefusal, CatalogRefusal, PolicyRe
 
     String wording();
 
+    /** This kind, with names and numbers as its facts. */
+    default Reason of(Object... facts) {
+        return new Reason(this, Arrays.stream(facts).map(Object::toString).toList());
+    }
+
     /** Every kind, by name. */
     static Map<String, Refusal> all() {
         interface Known {
