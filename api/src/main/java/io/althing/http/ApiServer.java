@@ -96,17 +96,17 @@ public final class ApiServer implements AutoCloseable {
      * @throws IllegalStateException if they cannot be used; the former certificate stays
      */
     public void reloadCertificate() {
-        certificate().ifPresent(own -> servers.forEach(
+        certificate(vertx, settings).ifPresent(own -> servers.forEach(
                 server -> await(server.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(own), true))));
     }
 
-    private Optional<KeyCertOptions> certificate() {
+    static Optional<KeyCertOptions> certificate(Vertx vertx, Settings settings) {
         return settings.certificate()
-                .map(own -> own.only().map(only -> files(own).readFor(only.hosts(), files(only.ofNode())))
-                        .orElseGet(() -> files(own).read()));
+                .map(own -> own.only().map(only -> files(vertx, own).readFor(only.hosts(), files(vertx, only.ofNode())))
+                        .orElseGet(() -> files(vertx, own).read()));
     }
 
-    private OwnCertificate files(Settings.Certificate certificate) {
+    private static OwnCertificate files(Vertx vertx, Settings.Certificate certificate) {
         return new OwnCertificate(vertx, certificate.chain(), certificate.key());
     }
 
@@ -157,7 +157,7 @@ public final class ApiServer implements AutoCloseable {
         });
     }
 
-    private static <T> T await(Future<T> future) {
+    static <T> T await(Future<T> future) {
         try {
             return future.toCompletionStage().toCompletableFuture().get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -197,7 +197,7 @@ public final class ApiServer implements AutoCloseable {
             Settings settings = serving.api().settings();
             all.resources.forEach(resource -> resource.bind(routes));
             HttpServerOptions options = plain().setTcpNoDelay(true).setMaxFormAttributeSize(0);
-            all.certificate().ifPresent(
+            certificate(vertx, settings).ifPresent(
                     own -> options.setSsl(true).setSslEngineOptions(new TlsEngines()).setKeyCertOptions(own));
             var connections = new Connections(vertx, settings.heartbeat().multipliedBy(HEARTBEATS_AT_REST));
             Router router = routes.build(vertx, connections);

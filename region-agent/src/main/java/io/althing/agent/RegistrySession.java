@@ -146,6 +146,10 @@ final class RegistrySession {
             }
         } else if (linearizable) {
             lost(answer.words());
+            if (answer instanceof RegistryAnswer.Rejected<RegionView>(String rule, _)
+                    && rule.equals(RegistryAnswer.Rejected.HANDING_OVER)) {
+                contact = new LocalState.Contact(since.nanos(), false, contact.written());
+            }
             ask(Freshness.LOCAL, since);
         } else {
             unanswered = true;

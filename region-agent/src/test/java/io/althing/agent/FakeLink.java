@@ -37,6 +37,8 @@ public final class FakeLink implements RegistryLink {
         CUT,
         /** The node does not answer. */
         DOWN,
+        /** The node takes nothing, and says that the registry pauses. */
+        HANDING_OVER,
         /** The quorum is so far away that no answer from it has come yet; the node's own state is as new as any. */
         QUORUM_FAR,
         /** Changes happen, but their answers never come: the outcome is unknown. */
@@ -129,6 +131,11 @@ public final class FakeLink implements RegistryLink {
         if (trouble == Trouble.DOWN) {
             return unanswered();
         }
+        if (trouble == Trouble.HANDING_OVER) {
+            return CompletableFuture.completedFuture(freshness == Freshness.LINEARIZABLE
+                    ? new RegistryAnswer.Rejected<>(RegistryAnswer.Rejected.HANDING_OVER, "paused")
+                    : new RegistryAnswer.NotNow<>("paused"));
+        }
         if (trouble == Trouble.CUT) {
             return CompletableFuture.completedFuture(freshness == Freshness.LINEARIZABLE || applied.isEmpty()
                     ? new RegistryAnswer.NotNow<>("no quorum")
@@ -187,7 +194,7 @@ public final class FakeLink implements RegistryLink {
         if (trouble == Trouble.DOWN) {
             return unanswered();
         }
-        if (trouble == Trouble.CUT) {
+        if (trouble == Trouble.CUT || trouble == Trouble.HANDING_OVER) {
             return CompletableFuture.completedFuture(new RegistryAnswer.NotNow<>("no quorum"));
         }
         if (trouble == Trouble.DISTANCE) {

@@ -8,6 +8,7 @@ import io.althing.agent.link.RegistryLink;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.codec.RecordJson;
+import io.althing.registry.MapState;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.access.AgentPass;
 import io.althing.registry.command.Command;
@@ -43,6 +44,7 @@ public final class StubNode implements AutoCloseable {
 
     private final Predicate<String> tokens;
     private final AtomicInteger listeners = new AtomicInteger();
+    private volatile boolean paused;
     private volatile List<String> peers = List.of();
 
     /** The agent's own node, which knows its token. */
@@ -74,6 +76,11 @@ public final class StubNode implements AutoCloseable {
         peers = List.of(peer.toString());
     }
 
+    /** From now on its view is that of a node in a hand-over. */
+    public void pause() {
+        paused = true;
+    }
+
     /** How many streams of events were opened. */
     public int listeners() {
         return listeners.get();
@@ -101,7 +108,10 @@ public final class StubNode implements AutoCloseable {
     private void get(HttpExchange exchange, String[] path, boolean local) throws IOException {
         switch (path[0]) {
             case "regions" -> reply(exchange,
-                    await(registry.view(local ? RegistryLink.Freshness.LOCAL : RegistryLink.Freshness.LINEARIZABLE)),
+                    paused
+                            ? new RegistryAnswer.Accepted<>(RegionView.of(new MapState(), World.EU, 0), 0)
+                            : await(registry
+                                    .view(local ? RegistryLink.Freshness.LOCAL : RegistryLink.Freshness.LINEARIZABLE)),
                     view -> json.write(RegionView.class, view));
             case "cluster" -> reply(exchange, await(registry.view(RegistryLink.Freshness.LINEARIZABLE)),
                     view -> json.write(KnownNodes.Peering.class, new KnownNodes.Peering(view.clusterId(), peers)));

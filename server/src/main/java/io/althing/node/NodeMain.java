@@ -17,6 +17,7 @@ import io.althing.events.Webhooks;
 import io.althing.http.Anonymous;
 import io.althing.http.ApiContext;
 import io.althing.http.ApiServer;
+import io.althing.http.PausedApi;
 import io.althing.http.Settings;
 import io.althing.http.Ulids;
 import io.althing.http.Wire;
@@ -205,8 +206,10 @@ public final class NodeMain implements AutoCloseable {
 
         var registry = new Registry(new Ed25519Check());
         var birth = new ClusterBootstrap(genesis, new NodeId(config.node()));
+        var region = new Region(config.region());
+        var pause = closeStack.push(new PausedApi(settings(config), region, codecs.json()));
         var upgrade = new Upgrade(format.isMarked(), format::mark, () -> keys.cosigned(config),
-                Set.copyOf(config.raft().lost()));
+                Set.copyOf(config.raft().lost()), pause::paused);
         var raft = closeStack.push(new JraftStore(wiring.config(), registry, codecs,
                 new RaftNode.Hooks(clock, new SecureRandom(), birth, divergence.before(onFatal), seams.links(),
                         upgrade),
@@ -229,7 +232,6 @@ public final class NodeMain implements AutoCloseable {
                 new ControllerLoop(store, planner, ControllerSettings.defaults(clock, System::nanoTime)));
         controller.start();
 
-        var region = new Region(config.region());
         var reporter = new Confirmation.Reporter(region, new NodeId(config.node()));
         var ids = new Ulids(clock, new SecureRandom());
         var activity = new ActivityLog(store, new NodeId(config.node()), region, clock, ids,

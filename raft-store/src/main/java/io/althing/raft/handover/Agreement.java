@@ -68,6 +68,11 @@ final class Agreement {
         return log.members();
     }
 
+    /** Whether so many voters wait that the others can decide nothing, by either rules. */
+    boolean majorityWaits() {
+        return log.isQuorum(waiting.keySet());
+    }
+
     Step next(Set<NodeId> lost) {
         return follow().or(() -> obstacle(lost).map(Step.Wait::new)).orElseGet(this::advance);
     }
@@ -92,7 +97,7 @@ final class Agreement {
         if (!missing.isEmpty()) {
             return Optional.of(String.join("; ", missing) + ". Start this build on every member");
         }
-        if (!log.isQuorum(waiting.keySet())) {
+        if (!majorityWaits()) {
             return Optional.of("without the members in raft.lost the voters have no majority. Start more of them");
         }
         long cosigned = waiting.values().stream().mapToLong(Standing::getCosigned).max().orElseThrow();

@@ -167,9 +167,11 @@ public final class Handover {
             members.addAll(LogOutline.of(own).members());
             var agreement = new Agreement(config.self(), own, rules, ask(peers, members));
             if (!members.addAll(agreement.members())) {
+                upgrade.paused().accept(agreement.majorityWaits());
                 take(agreement.next(upgrade.lost()), own, peers);
             }
         }
+        upgrade.paused().accept(false);
     }
 
     private Map<Member, IdentityResponse> ask(Peers peers, Set<Member> members) throws InterruptedException {

@@ -111,11 +111,26 @@ class HandoverTest {
         assertThat(waiting).isNotDone();
         assertThat(cluster.store(AP).status().appliedIndex()).isEqualTo(1687);
         assertThat(cluster.isSealed(AP)).isFalse();
+        await("ap-south to ask the others", () -> cluster.paused(AP).isPresent());
+        assertThat(cluster.paused(AP)).as("paused while the others can decide").contains(false);
 
         cluster.stop(US);
         cluster.stop(EU);
         cluster.run(List.of(US, EU));
         assertWhole(cluster, VOTERS);
+    }
+
+    @Test
+    void the_registry_is_paused_as_long_as_a_majority_waits() throws IOException {
+        var _ = cluster.start(US);
+        var _ = cluster.start(EU);
+        await("the pause", () -> cluster.paused(US).orElse(false) && cluster.paused(EU).orElse(false));
+
+        cluster.stop(EU);
+        await("us-east to be alone", () -> !cluster.paused(US).orElseThrow());
+
+        cluster.run(List.of(EU, AP));
+        assertThat(VOTERS).allSatisfy(voter -> assertThat(cluster.paused(voter)).contains(false));
     }
 
     @Test

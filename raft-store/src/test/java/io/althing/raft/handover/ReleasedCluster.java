@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -58,6 +59,7 @@ public final class ReleasedCluster implements AutoCloseable {
     /** The ports of the members' names are not used. */
     private final Map<NodeId, HostPort> addresses = new HashMap<>(Map.of(joiner.node(), joiner.address()));
     private final Map<Member, Running> nodes = new ConcurrentHashMap<>();
+    private final Map<Member, Boolean> paused = new ConcurrentHashMap<>();
     private volatile Set<NodeId> lost = Set.of();
 
     private record Running(JraftStore store, CompletableFuture<Void> started) {}
@@ -93,6 +95,11 @@ public final class ReleasedCluster implements AutoCloseable {
         lost = Set.copyOf(Stream.of(members).map(Member::node).toList());
     }
 
+    /** What the member tells agents; empty before it has asked the others. */
+    Optional<Boolean> paused(Member member) {
+        return Optional.ofNullable(paused.get(member));
+    }
+
     public boolean isSealed(Member member) {
         try {
             Path format = data(root, member).resolve("format");
@@ -113,7 +120,7 @@ public final class ReleasedCluster implements AutoCloseable {
                 new RaftNodeConfig.Network(address(member), addresses),
                 RaftTestCluster.quick());
         var upgrade = new Upgrade(isSealed(member), () -> DurableFiles.replace(data.resolve("format"), SEALED),
-                () -> 0, lost);
+                () -> 0, lost, now -> paused.put(member, now));
         var store = new JraftStore(config, build, CODECS, new RaftNode.Hooks(InstantSource.system(),
                 new SecureRandom(), LeadershipListener.none(), _ -> {}, LinkFaults.none(), upgrade));
         var started = new CompletableFuture<Void>();

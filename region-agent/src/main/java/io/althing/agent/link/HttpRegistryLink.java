@@ -69,11 +69,18 @@ public final class HttpRegistryLink implements RegistryLink {
     @Override
     public CompletableFuture<RegistryAnswer<RegionView>> view(Freshness freshness) {
         String consistency = freshness == Freshness.LINEARIZABLE ? "linearizable" : "local";
-        return get("/v1/regions/" + region + "/view?consistency=" + consistency, body -> {
-            RegionView view = json.read(RegionView.class, body, RecordJson.Reading.TOLERANT);
-            kept.keep(view);
-            return view;
-        });
+        return get("/v1/regions/" + region + "/view?consistency=" + consistency, body -> read(RegionView.class, body))
+                .thenApply(answer -> answer.held().map(view -> taken(view, answer)).orElse(answer));
+    }
+
+    /** Only a node that pauses for a hand-over has a view of no log entry. */
+    private RegistryAnswer<RegionView> taken(RegionView view, RegistryAnswer<RegionView> answer) {
+        if (view.index() == 0) {
+            return new RegistryAnswer.Rejected<>(RegistryAnswer.Rejected.HANDING_OVER,
+                    "the nodes are handing their data over to a new release");
+        }
+        kept.keep(view);
+        return answer;
     }
 
     @Override

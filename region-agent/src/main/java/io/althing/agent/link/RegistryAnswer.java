@@ -23,6 +23,8 @@ public sealed interface RegistryAnswer<T> {
         public static final String DISK_FULL = "disk-full";
         /** The node takes no step forward; it has its quorum, too. */
         public static final String REPLICAS_DIFFER = "replicas-differ";
+        /** In place of a view: the nodes hand their data over, and nothing is decided anywhere meanwhile. */
+        public static final String HANDING_OVER = "handing-over";
         private static final Set<String> PASSING = Set.of("bad-signature", "bad-token", "authentication-required",
                 "not-permitted", "body-too-slow", "request-id-reused", "lease-lost", "frozen", DISK_FULL,
                 REPLICAS_DIFFER);

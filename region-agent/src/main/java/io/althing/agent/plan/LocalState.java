@@ -71,7 +71,7 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
     /**
      * When the registry was last heard.
      *
-     * @param freshAt monotonic time at which the newest linearizable view was asked for; the start of the agent before the first
+     * @param freshAt monotonic time at which the newest linearizable view was asked for, or the registry was known to pause for a hand-over; the start of the agent before the first
      * @param linearizable whether the newest question to the quorum was answered
      * @param written log index of the newest command of this agent that the registry took; an older view does not show what it changed
      */

@@ -88,6 +88,17 @@ public class HttpRegistryLinkTest extends RegistryLinkContract {
     }
 
     @Test
+    void the_empty_view_of_a_hand_over_is_neither_followed_nor_kept() throws Exception {
+        node.pause();
+        try (RegistryLink link = connect()) {
+            assertThat(link.view(RegistryLink.Freshness.LINEARIZABLE).get(10, TimeUnit.SECONDS)).isInstanceOfSatisfying(
+                    RegistryAnswer.Rejected.class,
+                    r -> assertThat(r.rule()).isEqualTo(RegistryAnswer.Rejected.HANDING_OVER));
+            assertThat(link.lastView()).isEmpty();
+        }
+    }
+
+    @Test
     void a_wrong_token_is_refused_for_good() throws Exception {
         try (RegistryLink stranger = link(node.address(), "guess")) {
             assertThat(stranger.view(RegistryLink.Freshness.LOCAL).get(10, TimeUnit.SECONDS)).isInstanceOfSatisfying(
