@@ -11,7 +11,6 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.impl.http2.codec.Http1xUpgradeToH2CHandler;
 import io.vertx.core.http.impl.tcp.Http1xOrH2CHandler;
-import io.vertx.core.impl.transports.EpollTransport;
 import io.vertx.core.impl.transports.NioTransport;
 import io.vertx.core.impl.transports.TransportInternal;
 import io.vertx.core.net.TcpConfig;
@@ -25,22 +24,14 @@ import java.util.Optional;
 public final class EventLoops {
     private EventLoops() {}
 
-    /** On epoll where there is that. */
+    /** On the JDK's sockets: the connections to models' processes share these loops, and are of that kind. */
     public static Vertx start() {
-        Transport transport = new EpollTransport() {
+        Transport transport = new NioTransport() {
             @Override
             public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap server) {
                 super.configure(config, domainSocket, server.handler(new Accepted()));
             }
         };
-        if (!transport.isAvailable()) {
-            transport = new NioTransport() {
-                @Override
-                public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap server) {
-                    super.configure(config, domainSocket, server.handler(new Accepted()));
-                }
-            };
-        }
         return Vertx.builder().withTransport(new TransportInternal("gateway", true, null, transport)).build();
     }
 
