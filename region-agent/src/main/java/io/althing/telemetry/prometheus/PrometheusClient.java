@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.althing.registry.values.ModelName;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,9 +68,9 @@ final class PrometheusClient {
 
     /** An expression for one arm of a model, and how its answer is read. */
     record Question(String query, Function<JsonNode, Map<JsonNode, Double>> reader) {
-        static Question of(String expression, ModelName model, String arm,
+        static Question of(String expression, Subject subject,
                 Function<JsonNode, Map<JsonNode, Double>> reader) {
-            return new Question(expression.replace("$model", model.value()).replace("$arm", arm), reader);
+            return new Question(subject.in(expression), reader);
         }
     }
 

@@ -70,7 +70,7 @@ public final class PrometheusSource {
     private volatile UnaryOperator<String> own = UnaryOperator.identity();
 
     /**
-     * Where and what to ask. In the expressions {@code $model} and {@code $arm} ({@code canary} or {@code stable}) are replaced;
+     * Where and what to ask. In the expressions {@code $model}, {@code $version} and {@code $arm} ({@code canary} or {@code stable}) are replaced;
      * each must yield an instant vector of counters, the last with a label {@code le} in seconds.
      *
      * @param server for example {@code http://127.0.0.1:9090}
@@ -95,9 +95,9 @@ public final class PrometheusSource {
                                 + server);
             }
             Map.of("requests", requests, "errors", errors, "latency", latency).forEach((field, expression) -> {
-                if (!expression.contains("$arm")) {
-                    throw new IllegalArgumentException(field + " must contain $arm, which becomes canary or stable; "
-                            + "without it both arms are the same: " + expression);
+                if (!Subject.variesIn(expression)) {
+                    throw new IllegalArgumentException(field + " must contain $arm, which becomes canary or stable,"
+                            + " or $version; without them both arms are the same: " + expression);
                 }
             });
             if (timeout.isNegative() || timeout.isZero()) {
@@ -154,7 +154,7 @@ public final class PrometheusSource {
      */
     public ArmWindows drain(ModelName model, RolloutId rollout) {
         ArmWindows counted = windows(rollout, model, List.of(STABLE, CANARY));
-        standstill.read(model, rollout, counted.canary().requests() > 0, times.next());
+        standstill.read(subject(model, CANARY), rollout, counted.canary().requests() > 0, times.next());
         return counted;
     }
 
@@ -261,7 +261,7 @@ public final class PrometheusSource {
 
     /** Where an arm's request counters stand, all series together. */
     public long standing(ModelName model, String arm) {
-        var requests = Question.of(settings.requests(), model, arm, PrometheusAnswer::counters);
+        var requests = Question.of(settings.requests(), subject(model, arm), PrometheusAnswer::counters);
         return Math.round(client.ask(requests, times.next()).values().stream().mapToDouble(Double::doubleValue).sum());
     }
 
@@ -288,7 +288,7 @@ public final class PrometheusSource {
         Optional<String> sampled = SinceRollback.sampleTimes(settings.requests(), own);
         if (since != null && sampled.isPresent()) {
             SequencedMap<String, Question> all = questions(model, List.of(STABLE));
-            all.put(SAMPLED, Question.of(sampled.get(), model, STABLE, PrometheusAnswer::counters));
+            all.put(SAMPLED, Question.of(sampled.get(), subject(model, STABLE), PrometheusAnswer::counters));
             try {
                 Map<String, Map<JsonNode, Double>> counters = client.ask(all, time);
                 Optional.ofNullable(counters.remove(SAMPLED)).ifPresent(since::sampled);
@@ -325,11 +325,19 @@ public final class PrometheusSource {
         SequencedMap<String, Question> all = new LinkedHashMap<>();
         for (String arm : arms) {
             all.put(arm + REQUESTS,
-                    Question.of(own.apply(settings.requests()), model, arm, PrometheusAnswer::counters));
-            all.put(arm + ERRORS, Question.of(own.apply(settings.errors()), model, arm, PrometheusAnswer::counters));
-            all.put(arm + LATENCY, Question.of(own.apply(settings.latency()), model, arm, PrometheusAnswer::buckets));
+                    Question.of(own.apply(settings.requests()), subject(model, arm), PrometheusAnswer::counters));
+            all.put(arm + ERRORS,
+                    Question.of(own.apply(settings.errors()), subject(model, arm), PrometheusAnswer::counters));
+            all.put(arm + LATENCY,
+                    Question.of(own.apply(settings.latency()), subject(model, arm), PrometheusAnswer::buckets));
         }
         return all;
+    }
+
+    private Subject subject(ModelName model, String arm) {
+        return new Subject(model, arm, arm.equals(CANARY)
+                ? Optional.ofNullable(candidates.get(model)).map(Candidates::latest)
+                : Optional.ofNullable(stables.get(model)));
     }
 
     private static void leaveOut(Map<String, Map<JsonNode, Double>> counters, String arm, Predicate<JsonNode> series) {

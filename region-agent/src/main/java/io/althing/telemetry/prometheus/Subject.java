@@ -1,0 +1,38 @@
+package io.althing.telemetry.prometheus;
+
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.VersionId;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What an expression is asked about.
+ *
+ * @param arm {@code canary} or {@code stable}
+ * @param version empty if the arm has none
+ */
+record Subject(ModelName model, String arm, Optional<VersionId> version) {
+    /** A string literal of PromQL. */
+    static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|`[^`]*+`";
+
+    private static final Pattern REGULAR_EXPRESSION = Pattern.compile("[=!]~\\s*+(?:" + TEXT + ")");
+    /** No version has such a name, so it selects no series. */
+    private static final String NONE = "_none";
+
+    /** Whether the expression tells the canary from the stable version. */
+    static boolean variesIn(String expression) {
+        return expression.contains("$arm") || expression.contains("$version");
+    }
+
+    /** Replaces the variables. The dot is the only character of a name that needs an escape, and only in a regular expression. */
+    String in(String expression) {
+        return named(REGULAR_EXPRESSION.matcher(expression)
+                .replaceAll(found -> Matcher.quoteReplacement(named(found.group(), "[.]"))), ".");
+    }
+
+    private String named(String text, String dot) {
+        return text.replace("$model", model.value().replace(".", dot)).replace("$arm", arm).replace("$version",
+                version.map(VersionId::value).orElse(NONE).replace(".", dot));
+    }
+}
