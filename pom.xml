@@ -18,6 +18,7 @@
     <module>raft-store</module>
     <module>gateway</module>
     <module>region-agent</module>
+    <module>routers</module>
     <module>api</module>
     <module>client</module>
     <module>server</module>
@@ -203,6 +204,11 @@
       <dependency>
         <groupId>io.althing</groupId>
         <artifactId>region-agent</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.althing</groupId>
+        <artifactId>routers</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -22,7 +22,7 @@
     </dependency>
     <dependency>
       <groupId>io.althing</groupId>
-      <artifactId>region-agent</artifactId>
+      <artifactId>routers</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

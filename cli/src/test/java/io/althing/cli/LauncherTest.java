@@ -31,7 +31,7 @@ class LauncherTest {
             write(file, Files.readString(Path.of("..", file)));
         }
         for (String module : List.of(".", "audit-log", "support", "model", "global-controller", "raft-store", "gateway",
-                "region-agent", "api", "client", "server", "cli", "deploy", "chaos")) {
+                "region-agent", "routers", "api", "client", "server", "cli", "deploy", "chaos")) {
             write(module + "/pom.xml", "");
         }
         write("deploy/target/libraries.txt", write("library.jar", "") + "\n");

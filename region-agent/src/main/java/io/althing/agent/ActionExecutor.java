@@ -12,6 +12,7 @@ import io.althing.agent.plan.CheckRecord;
 import io.althing.agent.plan.Ids;
 import io.althing.agent.plan.LocalState;
 import io.althing.agent.plan.Recovery;
+import io.althing.agent.plan.RouterNeeds;
 import io.althing.agent.plan.SafetyPlan;
 import io.althing.agent.plan.TargetPlan;
 import io.althing.agent.port.AgentParts;
@@ -20,7 +21,9 @@ import io.althing.agent.port.Inbox;
 import io.althing.agent.port.Remembered;
 import io.althing.agent.port.RetryingTasks;
 import io.althing.agent.port.SharedAlpha;
+import io.althing.agent.port.SplitProofs;
 import io.althing.agent.probation.Probations;
+import io.althing.policy.AnalysisSettings;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.region.JournalRef;
@@ -38,7 +41,9 @@ import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.RouterUnavailableException;
+import io.althing.serving.route.SplitState;
 import io.althing.telemetry.count.ArmWindow;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -76,6 +81,7 @@ final class ActionExecutor {
     private final Rehearsals rehearsals;
     private final FetchedBlobs blobs;
     private final Probations probations;
+    private final SplitProofs proofs;
     private Outbox outbox;
 
     ActionExecutor(Region region, AgentParts parts, Dependencies dependencies) {
@@ -86,6 +92,8 @@ final class ActionExecutor {
         this.rehearsals = new Rehearsals(parts, dependencies.inbox(), lanes, installations);
         this.blobs = new FetchedBlobs(parts, dependencies.inbox(), lanes);
         this.probations = new Probations(parts, dependencies.policy().files());
+        this.proofs = new SplitProofs(parts.router());
+        dependencies.analyses().provenBy(proofs);
         this.outbox = Outbox.of(parts.journal().entries());
     }
 
@@ -176,6 +184,11 @@ final class ActionExecutor {
 
     private void apply(RouteTarget target, RegionView view, AgentTime now) {
         ActualWeights before = placed(target);
+        Optional<String> beyond = beyondRouter(target, before, view);
+        if (beyond.isPresent()) {
+            installations.routed(target, beyond, true, now);
+            return;
+        }
         if (!installations.mayTakeOver(target, before, now)) {
             return;
         }
@@ -189,6 +202,15 @@ final class ActionExecutor {
         dependencies.analyses().checkBeforeChange(target.model(), before, now);
         before.canary().filter(share -> TargetPlan.gains(share, target)).flatMap(share -> harm(share.rollout(), before))
                 .ifPresentOrElse(back -> goBack(back, now), () -> route(target, rollsOut, now));
+    }
+
+    /** Why the canary that the target brings in cannot run under its policy behind the model's router. */
+    private Optional<String> beyondRouter(RouteTarget target, ActualWeights before, RegionView view) {
+        return target.canary().filter(_ -> before.canary().isEmpty() && target.stable().equals(before.stable()))
+                .flatMap(share -> view.rollouts().stream()
+                        .filter(part -> part.rollout().id().equals(share.rollout()) && part.part().serves())
+                        .findFirst())
+                .flatMap(part -> RouterNeeds.refusal(part.policy(), parts.router().of(target.model()).capabilities()));
     }
 
     /** What the last check found cannot wait for the next plan: that sees no canary once the version is the stable one. */
@@ -272,9 +294,10 @@ final class ActionExecutor {
             late.ifPresent(served -> place(served, now));
             return;
         }
-        readings.strayed(before.actual(), reading).ifPresent(other -> {
-            LOG.warn("the router serves another version of model {} than this agent placed; the target "
-                    + "is applied again. Check whether the router restarted", other.model());
+        readings.strayed(before.actual(), reading, !dependencies.lease().named()).ifPresent(other -> {
+            LOG.warn("the router serves {} of model {}, which this agent did not place; the target is applied again."
+                    + " Check whether the router restarted", other.words(), other.model());
+            proofs.repaired(other.model(), new SplitState.Repair(now.wall(), "the router had " + other.words()));
             place(other, now);
         });
     }
@@ -321,7 +344,8 @@ final class ActionExecutor {
     }
 
     private void tell(AgentAction.Tell tell, RegionView view) {
-        if (tell.command() instanceof Command.ReportStepPassed passed && readings.gone(passed.rollout())) {
+        if (tell.command() instanceof Command.ReportStepPassed passed
+                && (readings.gone(passed.rollout()) || unproven(passed.rollout(), view))) {
             return;
         }
         Command signed = parts.signer().signed(view.clusterId(),
@@ -337,6 +361,26 @@ final class ActionExecutor {
             dependencies.policy().heard(tell.command(), answer);
             heard(tell, answer, view);
         });
+    }
+
+    /** A policy without metrics has no analysis that would wait for the split, and no counts that could prove it. */
+    private boolean unproven(RolloutId rollout, RegionView view) {
+        return view.rollouts().stream()
+                .filter(part -> part.rollout().id().equals(rollout) && !AnalysisSettings.judges(part.policy()))
+                .map(part -> part.rollout().model()).anyMatch(model -> switch (parts.router().split(model).stage()) {
+                    case WRITTEN -> true;
+                    case ACCEPTED -> parts.router().of(model).capabilities()
+                            .observation() == RouterCapabilities.Observation.LOGGED;
+                    case SEEN -> false;
+                });
+    }
+
+    /** The state of each split that is not the gateway's own. */
+    List<AgentStatus.Split> splits() {
+        return placed.values().stream().map(LocalState.Placed::actual).filter(actual -> !builtIn(actual.model()))
+                .sorted(Comparator.comparing(ActualWeights::model)).map(actual -> new AgentStatus.Split(actual.model(),
+                        parts.router().of(actual.model()).capabilities(), proofs.state(actual)))
+                .toList();
     }
 
     private Command fitting(Command.OpenRollbackVote asked, RegionView view) {

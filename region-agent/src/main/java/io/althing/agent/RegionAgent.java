@@ -333,7 +333,7 @@ public final class RegionAgent implements AutoCloseable {
                         astray(local), segments.troubles(), lease.troubles(policy.good()), parts.host().troubles())
                         .flatMap(sentences -> sentences).toList(),
                 lease.shown(now), parts.signer().publicKey(), executor.probations(),
-                executor.installations().loading());
+                executor.installations().loading(), executor.splits());
     }
 
     private Stream<String> astray(LocalState local) {

@@ -131,9 +131,10 @@ final class RouterReadings {
     /**
      * Compares a reading that was taken with a quorum.
      *
-     * @return what the router serves, if that has a stable version or a rollout's canary that the agent did not place
+     * @param alone whether no other agent steers the router, so that another weight is foreign, too
+     * @return what the router serves, if that has a stable version, a rollout's canary or a weight that the agent did not place
      */
-    Optional<ActualWeights> strayed(ActualWeights placed, Reading latest) {
+    Optional<ActualWeights> strayed(ActualWeights placed, Reading latest, boolean alone) {
         Optional<ActualWeights> found = latest.found();
         ActualWeights earlier = last.remove(placed.model());
         found.ifPresent(reading -> last.put(placed.model(), reading));
@@ -141,7 +142,8 @@ final class RouterReadings {
         found.filter(reading -> !lacksCanary(reading, placed)).ifPresent(reading -> gone.remove(placed.model()));
         twice.filter(reading -> lacksCanary(reading, placed)).flatMap(reading -> placed.canary())
                 .ifPresent(share -> gone.put(placed.model(), share));
-        return twice.filter(reading -> differs(reading, placed));
+        return twice.filter(reading -> differs(reading, placed)
+                || (alone && !lacksCanary(reading, placed) && reading.canaryWeight() != placed.canaryWeight()));
     }
 
     private static boolean differs(ActualWeights reading, ActualWeights placed) {

@@ -9,6 +9,7 @@ import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.port.AgentStatus;
 import io.althing.canary.metric.ArmCounts;
 import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.RouterCapabilities;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
  *                "requests"?: {"units", "findings": [{"quantity", "logEvidence", "distance"}]}}],
  *  "probations": [{"model", "version", "rollout", "previous", "until"?, "rescued", "logRollback"}],
  *  "loading": [{"model", "version", "seconds"}],
+ *  "splits": [{"model", "router", "sticky"?, "state", "awaited"?, "repairs": [{"at", "found"}]}],
  *  "policyFaults": [], "troubles": []}
  * }</pre>
  */
@@ -73,11 +75,27 @@ public final class StatusPage {
         ArrayNode loading = page.putArray("loading");
         status.loading().forEach(version -> loading.addObject().put("model", version.model().value())
                 .put("version", version.version().value()).put("seconds", version.elapsed().toSeconds()));
+        ArrayNode splits = page.putArray("splits");
+        status.splits().forEach(split -> split(splits.addObject(), split));
         ArrayNode faults = page.putArray("policyFaults");
         status.policyFaults().forEach(faults::add);
         ArrayNode troubles = page.putArray("troubles");
         status.troubles().forEach(troubles::add);
         return page.toString();
+    }
+
+    private static void split(ObjectNode node, AgentStatus.Split split) {
+        node.put("model", split.model().value()).put("router", split.router().name());
+        if (split.router().stickiness() != RouterCapabilities.Stickiness.UNKNOWN) {
+            node.put("sticky", split.router().stickiness() == RouterCapabilities.Stickiness.BY_UNIT);
+        }
+        node.put("state", word(split.state().stage()));
+        if (!split.state().awaited().isEmpty()) {
+            node.put("awaited", split.state().awaited());
+        }
+        ArrayNode repairs = node.putArray("repairs");
+        split.state().repairs()
+                .forEach(repair -> repairs.addObject().put("at", repair.at().toString()).put("found", repair.found()));
     }
 
     private static void probation(ObjectNode node, AgentStatus.Probationer own) {

@@ -37,6 +37,7 @@ import io.althing.node.process.ServerProcess;
 import io.althing.node.process.StartupChecks;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.Region;
+import io.althing.router.RouterConfig;
 import io.althing.serving.backend.Backend;
 import io.althing.serving.backend.Runners;
 import io.althing.serving.gateway.ArtifactCache;
@@ -44,6 +45,7 @@ import io.althing.serving.gateway.EventLoops;
 import io.althing.serving.gateway.Gateway;
 import io.althing.serving.gateway.GatewayParts;
 import io.althing.serving.gateway.GatewaySettings;
+import io.althing.serving.gateway.TrafficObserver;
 import io.althing.serving.grpc.GrpcProtocol;
 import io.althing.serving.onnx.ModelProcesses;
 import io.althing.serving.openai.OpenAiProtocol;
@@ -137,12 +139,13 @@ public final class AgentMain implements AutoCloseable {
         closeStack.push(() -> vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE.toMillis(),
                 TimeUnit.MILLISECONDS));
         var runners = closeStack.push(new Runners(data.resolve("servers")));
+        TrafficObserver observer = watches.and(telemetry).and(new TrafficMeters(meters));
         var gateway = closeStack.push(new Gateway(
                 gateway(config, revoked),
                 new GatewayParts(vertx,
                         runners.runtime(new Backend.Onnx(ModelProcesses.USUAL_MEMORY, config.gateway().timeout())),
                         FileFenceStore.open(data.resolve("fences")),
-                        watches.and(telemetry).and(new TrafficMeters(meters)), telemetry, GatewayParts.Chance.system(),
+                        observer, telemetry, GatewayParts.Chance.system(),
                         Optional.of(meters::scrape))));
 
         var nodes = closeStack.push(new KnownNodes(
@@ -155,7 +158,9 @@ public final class AgentMain implements AutoCloseable {
         CompletableFuture<String> cluster = cluster(link, background);
         var _ = cluster.thenAccept(id -> PrometheusCluster.show(meters, id));
         var entries = closeStack.push(new BackendEntries(config,
-                new BackendEntries.Parts(gateway, runners, telemetry, LABELS.capacity(), cluster, background)));
+                new BackendEntries.Parts(gateway, runners, telemetry, LABELS.capacity(), cluster, background,
+                        fences -> new RouterConfig.Parts(fences, data, vertx, link::registration, observer::routed,
+                                gateway::logged))));
         var backends = new Backends(entries.of(config), link::tags);
         var watch = closeStack.push(new BackendWatch(config, changed -> backends.replace(entries.of(changed))));
         var host = new HostByModel(backends, new GatewayHost(gateway, cache), link, watch::fault);

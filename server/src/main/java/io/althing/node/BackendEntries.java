@@ -5,16 +5,18 @@ import io.althing.agent.backend.Entry;
 import io.althing.agent.backend.Steering;
 import io.althing.agent.port.AgentClock;
 import io.althing.agent.port.Observations;
+import io.althing.agent.port.VersionHost;
 import io.althing.node.config.AgentConfig;
 import io.althing.node.config.BackendConfig;
 import io.althing.node.config.KeyFiles;
 import io.althing.node.process.CloseStack;
 import io.althing.node.process.ConfigException;
 import io.althing.registry.values.Region;
+import io.althing.router.RouterConfig;
 import io.althing.serving.backend.Runners;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.FileFenceStore;
-import io.althing.serving.route.HttpRouter;
+import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.TrafficRouter;
 import io.althing.serving.runtime.Credentials;
 import io.althing.telemetry.Telemetry;
@@ -22,7 +24,6 @@ import io.althing.telemetry.prometheus.PrometheusSource;
 import io.althing.telemetry.prometheus.RequestHeaders;
 import io.althing.web.Http;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,18 +47,19 @@ final class BackendEntries implements AutoCloseable {
     private final AgentConfig started;
     private final Parts parts;
     private final CloseStack closeStack = new CloseStack();
-    private final Map<URI, TrafficRouter> routers = new HashMap<>();
+    private final Map<RouterConfig, RouterConfig.Opened> routers = new HashMap<>();
     private final Map<Choice, Steering> steerings = new HashMap<>();
     private Optional<FenceStore> fences = Optional.empty();
 
     /**
      * @param labelCapacity the most requests of a model remembered for their labels
      * @param cluster its id, once it is known
+     * @param lent what a router gets, but for its fences
      */
     record Parts(TrafficRouter gateway, Runners runners, Telemetry telemetry, int labelCapacity,
-            CompletableFuture<String> cluster, Executor background) {}
+            CompletableFuture<String> cluster, Executor background, Function<FenceStore, RouterConfig.Parts> lent) {}
 
-    private record Choice(Optional<URI> router, Optional<AgentConfig.Prometheus> prometheus) {}
+    private record Choice(Optional<RouterConfig> router, Optional<AgentConfig.Prometheus> prometheus) {}
 
     /** @param started the configuration with which the agent runs */
     BackendEntries(AgentConfig started, Parts parts) {
@@ -83,7 +86,7 @@ final class BackendEntries implements AutoCloseable {
                         + " errors count and a failing canary may pass; add an expression for the errors of those requests");
             }
             entries.add(new Entry(entry.selector(), entry.backend(started.gateway().timeout()).map(parts.runners()::of),
-                    steering(new Choice(entry.router(), entry.prometheus())), entry.loading()));
+                    steering(new Choice(entry.steered(), entry.prometheus())), entry.loading()));
         }
         return entries;
     }
@@ -101,25 +104,34 @@ final class BackendEntries implements AutoCloseable {
         if (known != null) {
             return known;
         }
-        var steering = new Steering(choice.router().isPresent() ? router(choice.router().get()) : parts.gateway(),
-                observations(choice),
-                choice.router().isPresent() && choice.prometheus().isPresent()
+        RouterConfig.Opened opened = choice.router().isPresent()
+                ? router(choice.router().get())
+                : new RouterConfig.Opened(parts.gateway(), VersionHost.elsewhere());
+        boolean routedElsewhere = opened.router().capabilities()
+                .observation() == RouterCapabilities.Observation.EXTERNAL;
+        var steering = new Steering(opened.router(), observations(choice, routedElsewhere),
+                routedElsewhere && choice.prometheus().isPresent()
                         ? Optional.of(source(choice.prometheus().get()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                opened.host());
         steerings.put(choice, steering);
         return steering;
     }
 
-    private TrafficRouter router(URI address) throws IOException {
+    private RouterConfig.Opened router(RouterConfig config) throws IOException {
         if (fences.isEmpty()) {
             fences = Optional.of(FileFenceStore.open(started.data().resolve("router-fences")));
         }
-        return routers.computeIfAbsent(address,
-                _ -> closeStack.push(new HttpRouter(address, PATIENCE, fences.orElseThrow())));
+        RouterConfig.Opened opened = routers.get(config);
+        if (opened == null) {
+            opened = config.open(parts.lent().apply(fences.orElseThrow()));
+            closeStack.push(opened.router());
+            routers.put(config, opened);
+        }
+        return opened;
     }
 
-    private Observations observations(Choice choice) throws ConfigException {
-        boolean routedElsewhere = choice.router().isPresent();
+    private Observations observations(Choice choice, boolean routedElsewhere) throws ConfigException {
         Observations own = Observations.of(parts.telemetry(), parts.labelCapacity(),
                 routedElsewhere ? Observations.Counting.REQUESTS : Observations.Counting.UNITS);
         if (choice.prometheus().isEmpty()) {

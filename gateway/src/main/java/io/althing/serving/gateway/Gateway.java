@@ -12,6 +12,7 @@ import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.protocol.Protocol;
 import io.althing.serving.rest.OipProtocol;
 import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.ArmOverride;
 import io.althing.serving.route.AsyncFenceStore;
 import io.althing.serving.route.FenceStore;
@@ -60,6 +61,7 @@ public final class Gateway implements TrafficRouter {
     private final GatewaySettings settings;
     private final GatewayParts parts;
     private final Hosting hosting;
+    private volatile Optional<TelemetryPage> reported = Optional.empty();
     private final AsyncFenceStore fences;
     private final Fenced fenced;
     /** Held while traffic changes or a version is taken out of the table, never while one is loaded or waited for. */
@@ -102,6 +104,7 @@ public final class Gateway implements TrafficRouter {
      */
     public int start() throws IOException {
         GatewayServer.Shared shared = new GatewayServer.Shared(settings, parts, hosting, routes, this);
+        reported = Optional.of(shared.telemetry);
         if (operations.isPresent()) {
             listen(shared, operations.get(), 1);
         }
@@ -109,6 +112,11 @@ public final class Gateway implements TrafficRouter {
         LOG.info("gateway of {} listens on {}:{}{}", settings.region(), users.host(), users.port(), operations
                 .map(own -> ", for operations on " + own.host() + ":" + own.port()).orElse(""));
         return users.port();
+    }
+
+    /** Counts a request that a proxy answered in this gateway's place, and joins its feedback; not before {@link #start}. Any thread. */
+    public void logged(ArmKey key, RequestOutcome request) {
+        reported.ifPresent(page -> page.logged(key, request));
     }
 
     private void listen(GatewayServer.Shared shared, Listener listener, int eventLoops) throws IOException {

@@ -109,12 +109,25 @@ final class TelemetryPage {
                 .toList();
         int taken = new Reading(reported -> {
             Seen seen = meant(reported.key()).map(key -> fallback(key, reported)).orElse(reported);
-            arms.put(seen.key(), nanoClock.getAsLong());
-            observer.arm(seen.key()).answered(seen.request());
-            feedback.counted(seen.key().model(), seen.request());
+            count(seen.key(), seen.request());
         }).all(body);
         changed.forEach(this::forgetEarlier);
         Reply.json(request, 202, OipWriter.object(json -> json.writeNumberField("taken", taken)));
+    }
+
+    private void count(ArmKey key, RequestOutcome request) {
+        arms.put(key, nanoClock.getAsLong());
+        observer.arm(key).answered(request);
+        feedback.counted(key.model(), request);
+    }
+
+    /** Counts a request from the log of a proxy that the agent steers. */
+    void logged(ArmKey key, RequestOutcome request) {
+        boolean known = arms.containsKey(key);
+        count(key, request);
+        if (!known) {
+            forgetEarlier(key.model());
+        }
     }
 
     /** The side that failed, if the other arm's version answered in its place. */

@@ -42,6 +42,12 @@ public record ActualWeights(ModelName model, long index, Optional<VersionId> sta
                 .filter(version -> !version.equals(answered.version()));
     }
 
+    /** For people. */
+    public String words() {
+        return stable.map(VersionId::value).orElse("nothing") + canary.map(share -> " and " + share.version()
+                + (share.mirrored() ? " with " : " at ") + share.share()).orElse("");
+    }
+
     ActualWeights with(RouteTarget target, long highest, Optional<String> why) {
         return new ActualWeights(model, highest, target.stable(), target.canary(), why);
     }

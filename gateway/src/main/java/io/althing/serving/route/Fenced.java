@@ -55,7 +55,7 @@ public final class Fenced {
      * Replaces what is believed to be active by what the adapter finds; the highest index stays, unless it finds a change that got no answer. No
      * move waits for the adapter, and a belief that changed meanwhile is kept.
      */
-    void learn(ModelName model, UnaryOperator<ActualWeights> find) {
+    public void learn(ModelName model, UnaryOperator<ActualWeights> find) {
         ActualWeights believed = actual(model);
         ActualWeights found = find.apply(believed);
         synchronized (this) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.registry.CanaryShare;
-import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
@@ -86,6 +85,12 @@ public final class HttpRouter implements TrafficRouter {
         return fenced.fence(model);
     }
 
+    /** The service's answer accepts a target. */
+    @Override
+    public SplitState split(ModelName model) {
+        return SplitState.ACCEPTED;
+    }
+
     @Override
     public RouterCapabilities capabilities() {
         return new RouterCapabilities("http", 1, RouterCapabilities.Stickiness.UNKNOWN,
@@ -160,11 +165,8 @@ public final class HttpRouter implements TrafficRouter {
     }
 
     private static String words(ActualWeights weights) {
-        return weights.stable().map(VersionId::value).orElse("nothing") + weights.canary()
-                .map(share -> " and " + share.version() + (share.mirrored() ? " with copies of " : " at ")
-                        + BasisPoints.percent(share.weightBasisPoints()) + " (rollout " + share.rollout() + ", salt '"
-                        + share.salt() + "')")
-                .orElse("");
+        return weights.words() + weights.canary()
+                .map(share -> " (rollout " + share.rollout() + ", salt '" + share.salt() + "')").orElse("");
     }
 
     private ActualWeights get(ActualWeights last) {

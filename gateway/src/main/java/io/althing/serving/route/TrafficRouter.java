@@ -15,6 +15,8 @@ import java.util.Set;
  * on disk before a canary grows. A target that only makes things safer (a lower weight for the same canary, no canary, nothing served) is
  * taken at once whatever its index. Repeating a target changes nothing. A router that lost its memory of what it served serves
  * no canary until told.
+ *
+ * <p>A split is written, accepted, and then seen in traffic: see {@link #split}. What somebody else changes is repaired.
  */
 public interface TrafficRouter extends AutoCloseable {
     /**
@@ -30,6 +32,11 @@ public interface TrafficRouter extends AutoCloseable {
      * @throws RouterUnavailableException if it cannot be learned
      */
     ActualWeights actual(ModelName model);
+
+    /** How far the model's latest split has come; at once. A router that is in the requests' path need not say. */
+    default SplitState split(ModelName model) {
+        return SplitState.SEEN;
+    }
 
     /** What it remembers of a model across a restart; empty if it does not say. */
     default Optional<FenceStore.Fence> fence(ModelName model) {

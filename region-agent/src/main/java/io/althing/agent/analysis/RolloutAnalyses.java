@@ -8,6 +8,7 @@ import io.althing.agent.port.AgentFiles;
 import io.althing.agent.port.Observations;
 import io.althing.agent.port.RetryingTasks;
 import io.althing.agent.port.SharedAlpha;
+import io.althing.agent.port.SplitProofs;
 import io.althing.agent.port.VersionHost;
 import io.althing.canary.CheckCounts;
 import io.althing.canary.MetricCounts;
@@ -63,6 +64,7 @@ public final class RolloutAnalyses {
     /** The rollouts under a vote whose memories were looked for. */
     private Set<RolloutId> recalled = Set.of();
     private SharedAlpha alpha = new SharedAlpha(1);
+    private Optional<SplitProofs> proofs = Optional.empty();
 
     /**
      * What past rollouts taught, and where versions' training is known.
@@ -92,6 +94,11 @@ public final class RolloutAnalyses {
         this.host = learned.host();
     }
 
+    /** From now on a step's time runs only under a split that traffic has shown. */
+    public void provenBy(SplitProofs splits) {
+        proofs = Optional.of(splits);
+    }
+
     /** So many agents take part in the analyses that begin from now on. */
     public void shareWith(int agents) {
         alpha = new SharedAlpha(agents);
@@ -119,6 +126,7 @@ public final class RolloutAnalyses {
         RolloutAnalysis analysis = analyses.computeIfAbsent(action.rollout(), id -> begin(action));
         if (!analysis.interruptedIn(action.step(), action.weightBasisPoints())) {
             observations.newStep(action.model(), action.rollout());
+            proofs.ifPresent(splits -> splits.newStep(action.model()));
         }
         analysis.counts(observations.of(action.model()).counting());
         analysis.enter(action.step(), action.weightBasisPoints(), now);
@@ -258,14 +266,16 @@ public final class RolloutAnalyses {
             ActualWeights actual, AgentTime now) {
         ModelName model = analysis.subject().model();
         try {
-            ArmWindows seen = numbers.apply(model, analysis.subject().rollout());
+            ArmWindows came = numbers.apply(model, analysis.subject().rollout());
+            ArmWindows seen = proofs.map(splits -> splits.evidence(actual, came)).orElse(came);
             boolean lacked = analysis.lacking().isPresent();
             analysis.blockers().source(observations.of(model).scraped(), observations.unequal(model),
                     observations.of(model).lastBucket(analysis.subject().rollout()));
             analysis.compared(observations.mirrored(model, analysis.subject().rollout()));
             analysis.routed(actual.canaryWeight());
             Visits visits = observations.visits(model, analysis.subject().rollout()).orElseGet(() -> Visits.of(seen));
-            analysis.check(seen, visits, observations.of(model).missing(analysis.subject().rollout()), now);
+            analysis.check(seen, visits, observations.of(model).missing(analysis.subject().rollout())
+                    .or(() -> proofs.flatMap(splits -> splits.unproven(actual))), now);
             analysis.lacking().filter(why -> !lacked).ifPresent(why -> LOG.warn(
                     "rollout {} waits in {}: {}", analysis.subject().rollout(), region, why));
             noteShares(analysis);

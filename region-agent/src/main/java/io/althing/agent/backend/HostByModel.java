@@ -51,6 +51,7 @@ public final class HostByModel implements VersionHost {
     public void install(ModelVersion version) throws IOException, ModelLoadException {
         Optional<Runner> runner = backends.hold(version.model(), version.version()).runner();
         if (runner.isEmpty()) {
+            backends.steering(version.model()).host().install(version);
             return;
         }
         try {
@@ -112,6 +113,7 @@ public final class HostByModel implements VersionHost {
     @Override
     public void release(ModelName model, VersionId version) throws IOException {
         try {
+            backends.steering(model).host().release(model, version);
             gateway.release(model, version);
         } finally {
             releaseUnlessLoaded(model, version);
@@ -133,6 +135,7 @@ public final class HostByModel implements VersionHost {
     @Override
     public Stream<String> troubles() {
         return Stream.of(listFault.get().stream(), unmoved.values().stream().sorted(),
+                backends.steerings().stream().map(Steering::host).distinct().flatMap(VersionHost::troubles),
                 backends.behind().stream().map(model -> model + " keeps its former router and prometheus while it is"
                         + " served; restart the agent to change them"))
                 .flatMap(sentences -> sentences);
@@ -147,7 +150,7 @@ public final class HostByModel implements VersionHost {
 
     @Override
     public Optional<Supplier<Optional<String>>> probe(ModelName model, VersionId version) {
-        return gateway.probe(model, version);
+        return gateway.probe(model, version).or(() -> backends.steering(model).host().probe(model, version));
     }
 
     @Override

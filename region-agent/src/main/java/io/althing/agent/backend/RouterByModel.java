@@ -9,6 +9,7 @@ import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.RouterCapabilities;
+import io.althing.serving.route.SplitState;
 import io.althing.serving.route.TrafficRouter;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +46,11 @@ public final class RouterByModel implements TrafficRouter {
     @Override
     public Optional<FenceStore.Fence> fence(ModelName model) {
         return of(model).fence(model);
+    }
+
+    @Override
+    public SplitState split(ModelName model) {
+        return of(model).split(model);
     }
 
     /** Testers are named once, which may be before the model's tags are known; so the gateway always has them. */

@@ -16,6 +16,8 @@ import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.RouterCapabilities;
+import io.althing.serving.route.SplitState;
 import io.althing.telemetry.Telemetry;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,8 +37,9 @@ import java.util.Optional;
 public record AgentStatus(Region region, Instant at, Link link, long index, JournalState journal,
         List<ActualWeights> serving, Map<ModelName, Double> traffic, List<Analysis> analyses, List<String> policyFaults,
         List<String> troubles, Optional<Member> member, Optional<String> publicKey, List<Probationer> probations,
-        List<Loading> loading) {
+        List<Loading> loading, List<Split> splits) {
     public AgentStatus {
+        splits = List.copyOf(splits);
         loading = List.copyOf(loading);
         probations = List.copyOf(probations);
         serving = List.copyOf(serving);
@@ -132,6 +135,9 @@ public record AgentStatus(Region region, Instant at, Link link, long index, Jour
 
     /** A version that is being fetched, loaded or checked, and for how long already. */
     public record Loading(ModelName model, VersionId version, Duration elapsed) {}
+
+    /** How a model's split stands at a router other than the gateway. */
+    public record Split(ModelName model, RouterCapabilities router, SplitState state) {}
 
     /** One of a region's several agents. */
     public record Member(String name, Team.Role role) {}

@@ -2,6 +2,8 @@ package io.althing.node.config;
 
 import io.althing.agent.port.VersionHost;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.router.RouterConfig;
+import io.althing.router.ServiceConfig;
 import io.althing.serving.backend.Backend;
 import io.althing.serving.gateway.GatewaySettings;
 import io.althing.serving.onnx.ModelProcesses;
@@ -94,6 +96,11 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         }
     }
 
+    /** Who splits the traffic, if not the gateway. */
+    public Optional<RouterConfig> steered() {
+        return router.map(ServiceConfig::new);
+    }
+
     public RegionPolicy.Selector selector() {
         return new RegionPolicy.Selector(models.orElse(List.of()), tags.orElse(List.of()));
     }
@@ -104,7 +111,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
      * @param timeout the gateway's
      */
     public Optional<Backend> backend(Duration timeout) {
-        if (router.isPresent()) {
+        if (steered().isPresent()) {
             return Optional.empty();
         }
         if (upstream.isEmpty()) {
