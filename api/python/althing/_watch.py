@@ -1,4 +1,4 @@
-"""Tells how a rollout goes and decides how it has ended, as `althing rollout watch` does, but waits for no recovery of users."""
+"""Tells how a rollout goes and what the registry says of its end, as `althing rollout watch` does, but waits for no recovery of users."""
 
 import re
 from collections.abc import Callable
@@ -9,8 +9,6 @@ from ._records import Json, Rollout
 
 LIMITED = "a rate limit or an overload refuses the reads now; still watching"
 NO_QUORUM = "no region answers with a quorum now; still watching"
-_FAILED = ("succeeded-partly", "aborted", "rolled-back", "recovered", "escalated")
-_DOUBTS = ("unconfirmed", "failing", "open-rollback-vote", "agent-rolled-back")
 _ALL_USERS = 10_000
 _LASTING_SECONDS = 15
 _LEAVING = re.compile(r"; if its agent stays away, ((go on without|end the rollout) .*(?=\)$)|that delays .*? --reason TEXT)")
@@ -61,26 +59,36 @@ def timed_out(rollout: Rollout | str, shown: str, seconds: float, outage: Except
 
 def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Callable[[str], object]) -> bool:
     """False while it goes on; raises `RolloutFailed` if it has ended otherwise. `behind` is told who has yet to confirm a success."""
-    parts = rollout.raw["parts"]
-    arrived = rollout.state in ("succeeded", "monitoring")
-    if rollout.state in _FAILED or (arrived and any(part["phase"] == "rolled-back" for part in parts)):
+    outcome, awaiting = rollout.raw["outcome"], rollout.raw.get("awaiting", {})
+    if outcome == "failed" and awaiting.get("kind") != "rollback":
         shown = "\n".join(lines(rollout, {}, 0))
         raise RolloutFailed(f"{shown}\n`althing rollout postmortem {rollout.id}` shows why it failed", rollout)
-    if not arrived:
+    if outcome != "succeeded":
+        if rollout.state == "monitoring" and awaiting.get("kind") == "confirmation":
+            _require_present(api, rollout, awaiting["regions"])
         return False
-    serving = api.get(f"/v1/models/{rollout.model}/serving?pageSize=1000")["items"]
-    targets = {target["region"]: target for target in serving if target["region"] in rollout.regions}
-    unconfirmed = _unconfirmed(rollout, targets)
+    if until_monitored and rollout.state == "monitoring":
+        return False
+    return _is_served(api, rollout, behind)
+
+
+def _require_present(api: Api, rollout: Rollout, unconfirmed: list[str]) -> None:
     for region in unconfirmed:
-        voting = rollout.raw["waits"].get(region, {}).get("rule") == "open-rollback-vote"
-        if not voting and api.get(f"/v1/regions/{region}").get("absent"):
+        if api.get(f"/v1/regions/{region}").get("absent"):
             raise RolloutFailed(
                 f"{region} is absent and has not confirmed its latest target; `althing region list` shows what it may serve",
                 rollout,
             )
-    if unconfirmed and rollout.state == "succeeded":
+
+
+def _is_served(api: Api, rollout: Rollout, behind: Callable[[str], object]) -> bool:
+    """A rollout's outcome does not tell what was stopped, rolled back or rolled out after it."""
+    serving = api.get(f"/v1/models/{rollout.model}/serving?pageSize=1000")["items"]
+    targets = {target["region"]: target for target in serving if target["region"] in rollout.regions}
+    unconfirmed = _unconfirmed(rollout, targets) if rollout.state == "succeeded" else []
+    if unconfirmed:
+        _require_present(api, rollout, unconfirmed)
         behind(", ".join(unconfirmed))
-    if unconfirmed or (until_monitored and rollout.state == "monitoring"):
         return False
     others = [region for region in rollout.regions if not _serves(targets.get(region, {}), rollout)]
     canaries = [targets.get(region, {}).get("canary", {}) for region in others]
@@ -101,8 +109,6 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Cal
 
 
 def _unconfirmed(rollout: Rollout, targets: dict[str, Json]) -> list[str]:
-    if rollout.state == "monitoring":
-        return [region for region, wait in rollout.raw["waits"].items() if wait["rule"] in _DOUBTS]
     return [
         region
         for region, target in targets.items()

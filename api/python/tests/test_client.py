@@ -182,6 +182,7 @@ class LosesQuorum(BaseHTTPRequestHandler):
         rollout = {"id": "R", "model": "pay", "version": "v2", "state": "running" if self.asked == 1 else "aborted", "why": ""}
         part = {"region": "us-east", "phase": "canary", "weightBasisPoints": 500}
         status, body = 200, {"rollout": rollout, "parts": [part], "waits": {}, "mirrors": ["us-east"]}
+        body["outcome"] = "pending" if self.asked == 1 else "failed"
         if 1 < self.asked < 5:
             status, body = 503, {"type": "https://althing.io/problems/no-quorum", "status": 503, "detail": "no quorum"}
         self.wfile.write(f"HTTP/1.0 {status} -\r\nAlthing-Region: us-east\r\n\r\n{json.dumps(body)}".encode())
@@ -410,7 +411,7 @@ class ClientTest(unittest.TestCase):
         for phase, error in (("canary", althing.TimedOut), ("rolled-back", althing.RolloutFailed)):
             head = {"id": "R", "model": "pay", "version": "v2", "state": "running", "why": ""}
             part = {"region": "us", "phase": phase, "why": "harm", "weightBasisPoints": 0}
-            self.client.rollout = lambda _: _records.rollout_of({"rollout": head, "parts": [part], "waits": {}})
+            self.client.rollout = lambda _: _records.rollout_of({"rollout": head, "parts": [part], "waits": {}, "outcome": "pending"})
             self.assertRaises(error, self.client.watch, "R", timeout=0, progress=len)
 
     def test_a_watch_whose_time_ends_in_an_outage_names_it(self):
@@ -461,6 +462,7 @@ class ClientTest(unittest.TestCase):
         part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
         detail = "us has not confirmed yet; if its agent stays away, go on without us: althing rollback pay v2"
         rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
+        rollout.raw["outcome"] = "pending"
         self.client.rollout = lambda _: rollout
         with self.assertRaises(althing.TimedOut) as raised:
             self.client.watch("R", timeout=0, progress=None)
@@ -470,7 +472,7 @@ class ClientTest(unittest.TestCase):
         head = {"id": "R", "model": "pay", "version": "v2", "state": "monitoring", "why": ""}
         part = {"region": "us", "phase": "rolled-back", "why": "harm", "weightBasisPoints": 0}
         detail = "us has not confirmed yet; if its agent stays away, that delays the end: althing region absent us --reason TEXT"
-        whole = {"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}}
+        whole = {"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}, "outcome": "failed"}
         self.client.rollout = lambda _: _records.rollout_of(whole)
         self.assertRaisesRegex(althing.RolloutFailed, "not confirmed yet; harm", self.client.watch, "R", progress=None)
 

@@ -8,7 +8,7 @@
 @for(var node : page.nodes())
 <tr class="${node.style().equals("bad") ? "down" : null}"><td>${node.member().node().value()}<div class="note">${node.member().region().value()}, ${node.member().peer()}</div></td><td>${node.part()}</td>
 <td><span class="${node.style()}">${node.state()}</span>@if(node.since().isPresent()) since @template.console.time(at = node.since().get())@endif<div class="note">${node.note()}</div></td>
-<td data-label="Lag">${node.lag()}</td><td data-label="Disk" class="${node.disk().startsWith("nearly full") ? "bad" : null}">${node.disk()}</td>
+<td data-label="Lag">${node.lag()}</td><td data-label="Disk" class="${node.diskLow() ? "bad" : null}">${node.disk()}</td>
 <td data-label="Certificate ends">@if(node.certificate().isPresent())@if(node.certificate().get().expired())<span class="bad">expired</span> @endif@template.console.time(at = node.certificate().get().ends())@endif</td></tr>
 @endfor
 </tbody></table></div></section>

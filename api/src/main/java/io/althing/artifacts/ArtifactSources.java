@@ -4,7 +4,7 @@ import io.althing.registry.artifact.Artifact;
 import io.althing.registry.values.Sha256;
 import io.althing.web.Http;
 import io.althing.web.Peers;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -49,7 +49,7 @@ final class ArtifactSources {
     private final Duration beginning;
     private final LongSupplier nanos;
     private final Set<URI> away = ConcurrentHashMap.newKeySet();
-    private final Rarely refusals;
+    private final LogThrottle refusals;
     /** Several versions and paths may name the same bytes. */
     private final Map<Sha256, CountDownLatch> fetching = new ConcurrentHashMap<>();
 
@@ -60,7 +60,7 @@ final class ArtifactSources {
 
     ArtifactSources(HttpClient client, Peers sources, Duration timeout, LongSupplier nanos) {
         this.nanos = nanos;
-        this.refusals = new Rarely(nanos);
+        this.refusals = new LogThrottle(nanos);
         this.client = client;
         this.sources = sources;
         this.timeout = timeout;

@@ -3,7 +3,7 @@ package io.althing.catalog;
 import io.althing.registry.Index;
 import io.althing.registry.ModelDetails;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sketching;
+import io.althing.registry.RowSummary;
 import io.althing.registry.Table;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.catalog.Tag;
@@ -25,10 +25,10 @@ public record ModelSearch(Optional<String> name, Optional<String> owner, List<Co
     /** Every model, the newest first. */
     public static final ModelSearch ALL = new ModelSearch(Optional.empty(), Optional.empty(), List.of(),
             Period.ALWAYS, Order.NEWEST_FIRST);
-    private static final Sketching<Model, Model> WHOLE = new Sketching<>(Table.MODELS, model -> model,
+    private static final RowSummary<Model, Model> WHOLE = new RowSummary<>(Table.MODELS, model -> model,
             model -> 320 + 2 * model.description().length());
 
-    private static final Sketching<Tag, TagSketch> TAGS = new Sketching<>(Table.TAGS,
+    private static final RowSummary<Tag, TagSketch> TAGS = new RowSummary<>(Table.TAGS,
             tag -> new TagSketch(tag.model(), ValueSketch.of(Map.of(tag.key(), tag.value()))), sketch -> 192);
     private static final int MANY = 1000;
 

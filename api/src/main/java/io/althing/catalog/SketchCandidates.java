@@ -3,7 +3,7 @@ package io.althing.catalog;
 import io.althing.registry.Index;
 import io.althing.registry.MetricIndex;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sketching;
+import io.althing.registry.RowSummary;
 import io.althing.registry.values.Hint;
 import java.time.Instant;
 import java.util.Locale;
@@ -19,7 +19,7 @@ final class SketchCandidates {
     private final Order order;
     private final Selection<?> selection;
     private final Consumer<String> each;
-    private final Sketching<?, VersionSketch> sketching;
+    private final RowSummary<?, VersionSketch> sketching;
     private final Hint hint;
     private final Predicate<VersionSketch> mayMatch;
     private final PriorityQueue<Candidate> waiting;
@@ -46,7 +46,7 @@ final class SketchCandidates {
         waiting = new PriorityQueue<>(this::compare);
     }
 
-    static Sketching<?, VersionSketch> sketching(VersionSearch search) {
+    static RowSummary<?, VersionSketch> sketching(VersionSearch search) {
         return !search.tags().isEmpty() && search.parameters().isEmpty() && search.metrics().isEmpty()
                 && search.order().by() != Order.By.METRIC ? VersionSketch.WITH_TAGS : VersionSketch.WITH_VALUES;
     }

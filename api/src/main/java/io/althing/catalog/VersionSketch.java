@@ -2,7 +2,7 @@ package io.althing.catalog;
 
 import io.althing.registry.Index;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Sketching;
+import io.althing.registry.RowSummary;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.values.ModelName;
@@ -20,10 +20,10 @@ import java.util.regex.Pattern;
  */
 record VersionSketch(String model, String name, String sortable, long created, ValueSketch settings,
         ValueSketch metrics) {
-    static final Sketching<ModelVersion, VersionSketch> WITH_VALUES = new Sketching<>(Table.VERSIONS,
+    static final RowSummary<ModelVersion, VersionSketch> WITH_VALUES = new RowSummary<>(Table.VERSIONS,
             row -> of(row.model(), row.version(), row.createdAt(), row.lineage().parameters(), row.metrics()),
             VersionSketch::bytes);
-    static final Sketching<VersionDetails, VersionSketch> WITH_TAGS = new Sketching<>(Table.VERSION_DETAILS,
+    static final RowSummary<VersionDetails, VersionSketch> WITH_TAGS = new RowSummary<>(Table.VERSION_DETAILS,
             row -> of(row.model(), row.version(), row.createdAt(), row.tags(), Map.of()), VersionSketch::bytes);
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     /** Such names repeat among models, and share their memory. */

@@ -7,7 +7,7 @@ import io.althing.audit.proof.TlogProof;
 import io.althing.audit.witness.WitnessAnswer;
 import io.althing.store.AuditReader;
 import io.althing.store.RegistryStore;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.time.Duration;
@@ -31,7 +31,7 @@ public final class CheckpointService implements AutoCloseable {
     private final CheckpointLoop loop;
     private final String originHash;
     private final ScheduledExecutorService thread;
-    private final Rarely warnings = new Rarely(System::nanoTime);
+    private final LogThrottle warnings = new LogThrottle(System::nanoTime);
     private volatile CheckpointSettings settings;
     private volatile Optional<RegionCosigner> cosigner;
 

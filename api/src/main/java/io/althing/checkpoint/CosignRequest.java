@@ -9,7 +9,7 @@ import io.althing.audit.note.SignedNote;
 import io.althing.audit.witness.AddCheckpoint;
 import io.althing.audit.witness.WitnessAnswer;
 import io.althing.store.ColdStoreFault;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +47,7 @@ final class CosignRequest {
     }
 
     /** An outside witness is in no status and no metric, so only the log can tell that its cosignature is missing. */
-    static CosignRequest outside(String name, WitnessLink link, NoteKey key, Rarely warnings) {
+    static CosignRequest outside(String name, WitnessLink link, NoteKey key, LogThrottle warnings) {
         return new CosignRequest(name, link, List.of(key), () -> warnings.says(name));
     }
 

@@ -4,7 +4,7 @@ import io.althing.registry.values.Actor;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.security.Pseudonym;
 import io.althing.web.BodyReader;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import io.althing.web.Unexpected;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -40,7 +40,7 @@ public final class Routes {
     private final Contract contract;
     private final Set<String> bound = new HashSet<>();
     private final List<Bound> routes = new ArrayList<>();
-    private final Rarely denials = new Rarely(System::nanoTime);
+    private final LogThrottle denials = new LogThrottle(System::nanoTime);
 
     /** A path in Vert.x's form, and what answers there. */
     private record Bound(HttpMethod method, String path, Handler<RoutingContext> handler) {}

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /** Records of the registry as they travel in requests and answers. Any thread. */
 public final class Wire {
-    private static final String UNKNOWN = "is unknown here";
+    
 
     private final RecordJson records;
 
@@ -43,7 +43,7 @@ public final class Wire {
         try {
             return records.fromJson(type, new Json.JObject(fields), RecordJson.Reading.REQUEST);
         } catch (RecordJson.Problem e) {
-            throw (e.problem().startsWith(UNKNOWN)
+            throw (e.unknownKey()
                     ? Problems.unknownField(e.path(), String.valueOf(e.getMessage()))
                     : Problems.invalidField(e.path(), String.valueOf(e.getMessage()))).asException();
         }

@@ -30,7 +30,7 @@ public final class Workers {
     }
 
     private static Line line(Vertx vertx, String name) {
-        return new Line(vertx.createSharedWorkerExecutor(name, Turns.AT_ONCE), new Turns());
+        return new Line(vertx.createSharedWorkerExecutor(name, FairQueue.AT_ONCE), new FairQueue());
     }
 
     /** Runs short work that a rollback or a revocation waits for. Readers must not be able to cause it. */
@@ -65,14 +65,14 @@ public final class Workers {
     }
 
     /** Work for which requests take turns. */
-    record Line(WorkerExecutor threads, Turns turns) {
+    record Line(WorkerExecutor threads, FairQueue turns) {
         /** Fails with 429 if the turn does not come in time. Nothing is done for a caller who has hung up by then. Call it on the request's event loop. */
         <T> Future<T> run(RoutingContext context, String who, Duration patience, Callable<T> work) {
             if (context.response().closed()) {
                 return Future.failedFuture(noTurn());
             }
             Vertx vertx = context.vertx();
-            Turns.Turn turn = turns.take(who);
+            FairQueue.Turn turn = turns.take(who);
             long timer = vertx.setTimer(Math.max(1, patience.toMillis()), late -> turn.giveUp());
             context.addEndHandler(gone -> turn.giveUp());
             return Future.fromCompletionStage(turn.came(), vertx.getOrCreateContext()).compose(came -> {

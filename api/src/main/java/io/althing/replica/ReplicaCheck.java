@@ -7,7 +7,7 @@ import io.althing.store.RegistryStore;
 import io.althing.store.StoreStatus;
 import io.althing.web.Http;
 import io.althing.web.Peers;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -43,7 +43,7 @@ public final class ReplicaCheck implements AutoCloseable {
     private final Replica replica;
     private final Peers peers;
     private final HttpClient client;
-    private final Rarely refusals = new Rarely(System::nanoTime);
+    private final LogThrottle refusals = new LogThrottle(System::nanoTime);
     private final ScheduledExecutorService thread = Executors
             .newSingleThreadScheduledExecutor(Thread.ofPlatform().name("replica-check").daemon(true).factory());
     private volatile Optional<String> doubt = Optional.empty();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -47,7 +47,7 @@ final class IdentityProvider {
     private final URI issuer;
     private final HttpClient http;
     private final AtomicBoolean reading = new AtomicBoolean();
-    private final Rarely warnings = new Rarely(System::nanoTime);
+    private final LogThrottle warnings = new LogThrottle(System::nanoTime);
     private volatile Published published;
     private volatile boolean keyMissing;
     private volatile Instant tried = Instant.MIN;

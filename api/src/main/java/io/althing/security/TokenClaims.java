@@ -15,7 +15,7 @@ import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import io.althing.registry.values.Actor;
 import io.althing.security.IdentityProvider.Published;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ final class TokenClaims {
 
     private final OpenId.Settings settings;
     private final InstantSource clock;
-    private final Rarely overages = new Rarely(System::nanoTime);
+    private final LogThrottle overages = new LogThrottle(System::nanoTime);
 
     /**
      * A good token's holder.

@@ -10,7 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.althing.audit.note.NoteSigner;
 import io.althing.audit.witness.WitnessAnswer;
 import io.althing.registry.Town;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.net.ConnectException;
 import java.net.URI;
 import java.util.List;
@@ -62,7 +62,7 @@ class OutsideWitnessTest {
     }
 
     private CosignRequest outside(WitnessLink link) {
-        return CosignRequest.outside("the witness", link, WITNESS.key(), new Rarely(nanos::get));
+        return CosignRequest.outside("the witness", link, WITNESS.key(), new LogThrottle(nanos::get));
     }
 
     private List<String> warningsAfterAsking(CosignRequest request) {

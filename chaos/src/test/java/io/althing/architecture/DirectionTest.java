@@ -1,11 +1,18 @@
 package io.althing.architecture;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import io.althing.registry.refusal.Refusal;
+import io.althing.registry.RegistryState;
+import io.althing.registry.FeatureLevel;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -75,6 +82,31 @@ class DirectionTest {
             .should().dependOnClassesThat()
             .resideInAnyPackage("io.althing.agent..", "io.althing.controller..", "io.althing.planner..",
                     "io.althing.http..", "io.althing.resource..", "io.althing.node..", "io.althing.cli..");
+
+    @ArchTest
+    static final ArchRule nobody_knows_the_command_line = noClasses().that()
+            .resideInAnyPackage("io.althing.client..", "io.althing.demo..", "io.althing.local..", "io.althing.node..", "io.althing.relay..")
+            .should().dependOnClassesThat().resideInAPackage("io.althing.cli..");
+
+    @ArchTest
+    static final ArchRule processes_know_no_demo = noClasses().that()
+            .resideInAnyPackage("io.althing.node..", "io.althing.relay..", "io.althing.local..").should()
+            .dependOnClassesThat().resideInAPackage("io.althing.demo..");
+
+    @ArchTest
+    static final ArchRule a_client_knows_no_server = noClasses().that().resideInAPackage("io.althing.client..").should()
+            .dependOnClassesThat().resideInAnyPackage("io.althing.node..", "io.althing.raft..", "io.althing.http..");
+
+    /** The others convert a state, refuse one of other rules, or show the number. */
+    @ArchTest
+    static final ArchRule no_rule_asks_for_the_feature_level = noClasses().that()
+            .haveNameNotMatching(".*\\.(FeatureLevel|Conversion|Applier|RowProof|StateMigration|VerifiedState|ClusterPage)(\\$.*)?")
+            .should().callMethod(FeatureLevel.class, "agreed", RegistryState.class);
+
+    @ArchTest
+    static final ArchRule only_the_renderer_knows_the_wording_of_refusals = noClasses().that()
+            .resideOutsideOfPackage("io.althing.registry.refusal").should()
+            .callMethodWhere(target(name("wording")).and(target(owner(assignableTo(Refusal.class)))));
 
     @ArchTest
     static final ArchRule packages_form_no_circles = slices().matching("io.althing.(**)").should().beFreeOfCycles();

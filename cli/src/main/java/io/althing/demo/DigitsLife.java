@@ -1,5 +1,10 @@
 package io.althing.demo;
 
+import io.althing.registry.rules.ActivePolicies;
+import io.althing.registry.Rollout;
+import io.althing.answer.TargetStatus;
+import io.althing.answer.RolloutStatus;
+import io.althing.answer.VersionStatus;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
@@ -68,19 +73,18 @@ public final class DigitsLife {
 
     /** Whether the version is ready, or the model has had its first rollout. After that, retention may delete a version's files for good. */
     public static boolean readyOrPastFirstStart(ApiClient client, TrainedVersion version) {
-        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).json()
-                .path("ready").asBoolean()
-                || items(client, "/v1/rollouts?model=" + DemoContext.MODEL).findAny().isPresent();
+        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).as(VersionStatus.class).row().ready()
+                || !client.need(ApiRequest.get("/v1/rollouts?model=" + DemoContext.MODEL)).items(Rollout.class).isEmpty();
     }
 
     /** Whether the first rollout has succeeded everywhere, or is held by what a start cannot wait for; that is told. */
     public static boolean liveOrHeld(ApiClient client, String model, String rollout, Consumer<String> tell) {
-        JsonNode shown = client.need(ApiRequest.get("/v1/rollouts/" + rollout)).json();
-        if (shown.path("rollout").path("state").asText().equals("succeeded")) {
+        RolloutStatus shown = client.need(ApiRequest.get("/v1/rollouts/" + rollout)).as(RolloutStatus.class);
+        if (shown.state() == Rollout.State.SUCCEEDED) {
             return confirmed(client, model);
         }
-        List<String> held = StreamSupport.stream(shown.path("waits").spliterator(), false)
-                .filter(wait -> HELD.contains(wait.path("rule").asText())).map(wait -> wait.path("detail").asText())
+        List<String> held = shown.waits().values().stream()
+                .filter(wait -> HELD.contains(wait.rule())).map(RolloutStatus.Wait::detail)
                 .distinct().toList();
         held.forEach(why -> tell.accept(model + " v1 is not live everywhere: " + why));
         return !held.isEmpty();
@@ -88,16 +92,12 @@ public final class DigitsLife {
 
     /** Whether the regions have agreed on policies. */
     public static boolean agreed(ApiClient client) {
-        return client.need(ApiRequest.get("/v1/policy-sets/active")).json().path("policySet").asLong() > 0;
+        return client.need(ApiRequest.get("/v1/policy-sets/active")).as(ActivePolicies.class).policySet() > 0;
     }
 
     private static boolean confirmed(ApiClient client, String model) {
-        return items(client, "/v1/models/" + model + "/serving")
-                .allMatch(target -> target.path("confirmed").asBoolean());
+        return client.need(ApiRequest.get("/v1/models/" + model + "/serving")).items(TargetStatus.class).stream().allMatch(TargetStatus::confirmed);
     }
 
-    private static java.util.stream.Stream<JsonNode> items(ApiClient client, String path) {
-        JsonNode items = client.need(ApiRequest.get(path)).json().path("items");
-        return StreamSupport.stream(items.spliterator(), false);
-    }
+    
 }

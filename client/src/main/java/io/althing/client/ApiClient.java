@@ -205,6 +205,7 @@ public final class ApiClient {
         Optional<ApiResponse> refused = Optional.empty();
         Optional<IOException> unanswered = Optional.empty();
         StringBuilder tried = new StringBuilder();
+        boolean late = true;
         List<Place> turns = new ArrayList<>(order);
         for (int turn = 0; turn < turns.size(); turn++) {
             Place place = turns.get(turn);
@@ -226,6 +227,7 @@ public final class ApiClient {
                     continue;
                 }
                 tried.append(why(place, e));
+                late &= e instanceof HttpTimeoutException;
                 if (call.changes() && !Unreached.neverSent(e)) {
                     unanswered = Optional.of(e);
                     if (!call.repeatable()) {
@@ -238,7 +240,8 @@ public final class ApiClient {
             throw new UserError(ExitCode.OUTCOME_UNKNOWN,
                     "the connection broke before the answer came; " + call.whatNext() + tried, unanswered.get());
         }
-        return refused.orElseThrow(() -> new UserError(ExitCode.UNREACHABLE, Unreached.all(tried.toString())));
+        String unreached = Unreached.all(tried.toString(), late);
+        return refused.orElseThrow(() -> new UserError(ExitCode.UNREACHABLE, unreached));
     }
 
     private static String why(Place place, IOException failure) {

@@ -14,7 +14,7 @@ final class ResumingUpload {
     private final ArtifactFile file;
     private final ApiClient region;
     private final Consumer<String> progress;
-    private final Headway headway = new Headway();
+    private final TransferProgress headway = new TransferProgress();
     private final RateLimit limit = new RateLimit();
     private Optional<ApiResponse> refused = Optional.empty();
     private boolean wasMissing;

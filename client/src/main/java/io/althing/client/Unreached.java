@@ -36,9 +36,11 @@ public final class Unreached {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
 
-    /** @param causes a line for each region */
-    static String all(String causes) {
-        boolean late = causes.strip().lines().allMatch(line -> line.endsWith("no answer in time"));
+    /**
+     * @param causes a line for each region
+     * @param late whether none of them answered in time
+     */
+    static String all(String causes, boolean late) {
         return "no region can be reached; is the cluster running?"
                 + (late ? " If so, this machine or its network may be overloaded" : "") + causes;
     }

@@ -46,7 +46,7 @@ public class AlarmStoryTest {
     }
 
     private List<Alarm> seenIn(Region region) {
-        return RegionView.of(town.state(), region, 0).reports().orElseThrow().watch().orElseThrow().alarms();
+        return RegionView.of(town.state(), region, 0).reports().watch().alarms();
     }
 
     @Test

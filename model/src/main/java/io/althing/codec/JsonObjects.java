@@ -91,7 +91,7 @@ final class JsonObjects {
                     }
                 } else if (how != Reading.TOLERANT && !(typed && name.equals(TYPE))) {
                     throw new Problem(name,
-                            "is unknown here; known are " + String.join(", ", keys.keySet()));
+                            "is unknown here; known are " + String.join(", ", keys.keySet()), true);
                 }
             });
             for (int i = 0; i < values.length; i++) {

@@ -72,6 +72,7 @@ public final class RecordJson {
         private static final long serialVersionUID = 1;
         private final String path;
         private final String problem;
+        private final boolean unknownKey;
 
         /**
          * @param path
@@ -80,9 +81,14 @@ public final class RecordJson {
          *            what is wrong and what was expected
          */
         public Problem(String path, String problem) {
+            this(path, problem, false);
+        }
+
+        Problem(String path, String problem, boolean unknownKey) {
             super(path.isEmpty() ? problem : path + ": " + problem);
             this.path = path;
             this.problem = problem;
+            this.unknownKey = unknownKey;
         }
 
         public String path() {
@@ -93,9 +99,14 @@ public final class RecordJson {
             return problem;
         }
 
+        /** Whether the path ends in a key that the type lacks. */
+        public boolean unknownKey() {
+            return unknownKey;
+        }
+
         Problem in(String step) {
             String joint = path.isEmpty() || path.startsWith("[") ? "" : ".";
-            return new Problem(step + joint + path, problem);
+            return new Problem(step + joint + path, problem, unknownKey);
         }
     }
 

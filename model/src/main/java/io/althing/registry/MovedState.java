@@ -138,7 +138,7 @@ public record MovedState(RegistryState stored) implements RegistryState {
     }
 
     @Override
-    public <T, S> Stream<S> sketches(Sketching<T, S> sketching, String prefix, Hint hint) {
+    public <T, S> Stream<S> sketches(RowSummary<T, S> sketching, String prefix, Hint hint) {
         return unmoved(sketching.table(), prefix)
                 ? stored.sketches(sketching, prefix, hint)
                 : RegistryState.super.sketches(sketching, prefix, hint);

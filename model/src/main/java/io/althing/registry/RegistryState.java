@@ -29,12 +29,12 @@ public interface RegistryState {
     }
 
     /** The sketches of a {@link #scan}, and perhaps of neighbouring rows; some may come twice. */
-    default <T, S> Stream<S> sketches(Sketching<T, S> sketching, String prefix, Hint hint) {
+    default <T, S> Stream<S> sketches(RowSummary<T, S> sketching, String prefix, Hint hint) {
         return scan(sketching.table(), prefix, Optional.empty(), hint).map(Row::value).map(sketching.of());
     }
 
     /** Whether the sketches of the whole table are quick to get. No result may depend on it. */
-    default boolean keeps(Sketching<?, ?> sketching) {
+    default boolean keeps(RowSummary<?, ?> sketching) {
         return false;
     }
 

@@ -16,7 +16,7 @@ import io.althing.raft.proto.IdentityResponse;
 import io.althing.raft.proto.Progress;
 import io.althing.raft.proto.Run;
 import io.althing.registry.values.NodeId;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -44,7 +44,7 @@ final class OldCopyCheck {
     private final IdentityService identities;
     private final StorageFactory storage;
     private final ProgressBook book;
-    private final Rarely warnings = new Rarely(System::nanoTime);
+    private final LogThrottle warnings = new LogThrottle(System::nanoTime);
     private final Consumer<FatalError> fence;
     private final Set<Member> heard = ConcurrentHashMap.newKeySet();
     private final Set<Member> asking = ConcurrentHashMap.newKeySet();

@@ -1,5 +1,6 @@
 package io.althing.raft;
 
+import io.althing.time.Poll;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.conf.Configuration;
@@ -59,7 +60,7 @@ import org.slf4j.LoggerFactory;
 /** The parts of a started node and the order in which they come and go. */
 final class RunningNode<R> {
     private static final Logger LOG = LoggerFactory.getLogger(RunningNode.class);
-    private static final int LISTEN_ATTEMPTS = 10;
+    private static final Poll PORT_IS_FREE = Poll.every(Duration.ofMillis(100)).atMost(Duration.ofSeconds(1));
     /** How late a retry or an expiry may be; a change of the leader is heard at once. */
     private static final Duration TICK = Duration.ofMillis(50);
 
@@ -206,13 +207,7 @@ final class RunningNode<R> {
 
     private void listen(OldCopyCheck copies) throws StartRefused, InterruptedException {
         // a process that has just ended may hold the port a moment longer
-        Optional<RpcServer> listening = Optional.empty();
-        for (int attempt = 0; attempt < LISTEN_ATTEMPTS && listening.isEmpty(); attempt++) {
-            if (attempt > 0) {
-                TimeUnit.MILLISECONDS.sleep(100);
-            }
-            listening = tryListen(copies);
-        }
+        Optional<RpcServer> listening = PORT_IS_FREE.first(() -> tryListen(copies));
         server = listening.orElseThrow(
                 () -> new StartRefused(StartRefused.Kind.ADDRESS, "cannot listen on " + config.network().listen()
                         + " for other nodes; is it in use, or not this machine's?"));

@@ -359,7 +359,7 @@ final class ActionExecutor {
         dependencies.inbox().when(told, answer -> {
             lanes.remove(tell.lane());
             dependencies.policy().heard(tell.command(), answer);
-            heard(tell, answer, view);
+            heard(tell, answer);
         });
     }
 
@@ -389,10 +389,10 @@ final class ActionExecutor {
                 parts.json());
     }
 
-    private void heard(AgentAction.Tell tell, RegistryAnswer<Long> answer, RegionView view) {
+    private void heard(AgentAction.Tell tell, RegistryAnswer<Long> answer) {
         String what = tell.command().getClass().getSimpleName();
         switch (answer) {
-            case RegistryAnswer.Rejected<Long> rejected when rejected.passing() || ahead(tell, rejected, view) -> {
+            case RegistryAnswer.Rejected<Long> rejected when rejected.passing()  -> {
                 AgentTime now = parts.clock().now();
                 anew.put(tell.requestId(), Ids.anew(tell.requestId(), now.wall()));
                 dependencies.retries().refused(tell.subject(), answer.words(), now);
@@ -423,10 +423,7 @@ final class ActionExecutor {
         }
     }
 
-    /** Whether the registry takes in harm found in an ended rollout only once all its nodes run this build. */
-    private static boolean ahead(AgentAction.Tell tell, RegistryAnswer.Rejected<Long> rejected, RegionView view) {
-        return tell.letter() > 0 && rejected.rule().equals("not-running") && view.reports().isEmpty();
-    }
+    
 
     /** Notes once that the registry knows of an act, whichever of answer and view says so first. */
     private void told(long sequence, String how) {

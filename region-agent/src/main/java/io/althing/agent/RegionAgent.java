@@ -197,7 +197,7 @@ public final class RegionAgent implements AutoCloseable {
 
     /** A journal may have lost its end, and the registry takes no second rollback under a sequence that it has. */
     private void skipReported(RegionView view) {
-        view.reports().stream().flatMap(reports -> reports.journals().stream())
+        view.reports().journals().stream()
                 .filter(mark -> mark.journal().equals(parts.journal().id()))
                 .forEach(mark -> parts.journal().fill(mark.sequence(), "lost here; the audit log has the rollbacks"));
     }
@@ -343,7 +343,7 @@ public final class RegionAgent implements AutoCloseable {
 
     private AgentStatus.JournalState journalState(LocalState local, AgentTime now) {
         List<JournalEntry> entries = parts.journal().entries();
-        List<Outbox.Letter> waiting = session.view().flatMap(RegionView::reports)
+        List<Outbox.Letter> waiting = session.view().map(RegionView::reports)
                 .map(reports -> local.outbox().outstanding(reports.journals())).orElse(local.outbox().waiting());
         long oldest = waiting.stream().findFirst()
                 .map(letter -> Duration.between(entries.get((int) letter.sequence() - 1).at(), now.wall()).toMillis())

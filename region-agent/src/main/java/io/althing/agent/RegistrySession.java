@@ -9,7 +9,7 @@ import io.althing.agent.port.Inbox;
 import io.althing.registry.Rollout;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.RegionView;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -39,7 +39,7 @@ final class RegistrySession {
     private final RegistryLink link;
     private final Inbox inbox;
     private final Duration refresh;
-    private final Rarely warnings = new Rarely(System::nanoTime);
+    private final LogThrottle warnings = new LogThrottle(System::nanoTime);
     private Optional<RegionView> view = Optional.empty();
     private final long started;
     private boolean unanswered;

@@ -1,5 +1,6 @@
 package io.althing.node;
 
+import io.althing.time.Poll;
 import io.althing.agent.AgentMeters;
 import io.althing.agent.AgentSettings;
 import io.althing.agent.GatewayHost;
@@ -193,11 +194,7 @@ public final class AgentMain implements AutoCloseable {
     private static CompletableFuture<String> cluster(RegistryLink link, ExecutorService background) {
         var id = new CompletableFuture<String>();
         var _ = background.submit(() -> {
-            while (link.view(RegistryLink.Freshness.LOCAL).get().held().map(RegionView::clusterId)
-                    .filter(named -> !named.isEmpty()).map(id::complete).isEmpty()) {
-                Thread.sleep(Duration.ofSeconds(1));
-            }
-            return null;
+            return Poll.every(Duration.ofSeconds(1)).first(() -> link.view(RegistryLink.Freshness.LOCAL).get().held().map(RegionView::clusterId).filter(named -> !named.isEmpty())).map(id::complete);
         });
         return id;
     }

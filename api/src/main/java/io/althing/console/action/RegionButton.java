@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public record RegionButton(String name, String verb, String body, String words) {
 
     /** A row for each of the reader's regions that serves the model; none if the page's other buttons act in only one. */
-    public static List<List<RegionButton>> of(Preview preview, ModelName model, Recall recall) {
+    public static List<List<RegionButton>> of(Preview preview, ModelName model, RollbackButtons recall) {
         if (!recall.allowed() || recall.regions().size() == 1) {
             return List.of();
         }
@@ -29,7 +29,7 @@ public record RegionButton(String name, String verb, String body, String words) 
                 .map(target -> of(preview, target, recall.only(preview, model, target.region())).toList()).toList();
     }
 
-    private static Stream<RegionButton> of(Preview preview, ServingTarget target, Recall there) {
+    private static Stream<RegionButton> of(Preview preview, ServingTarget target, RollbackButtons there) {
         Stream<RegionButton> rollbacks = Stream
                 .concat(target.canary().map(CanaryShare::version).stream(), target.stable().stream())
                 .map(version -> new RegionButton("Roll back " + version + " in " + target.region(), "rollback",
@@ -40,7 +40,7 @@ public record RegionButton(String name, String verb, String body, String words) 
     }
 
     /** A button for each of the reader's regions that is still in a rollout under way; none if the page's other buttons act in only one. */
-    public static List<RegionButton> exits(Preview preview, Rollout rollout, Recall recall) {
+    public static List<RegionButton> exits(Preview preview, Rollout rollout, RollbackButtons recall) {
         List<RegionRollout> parts = preview.state().all(Table.REGION_ROLLOUTS, rollout.id() + "/").stream()
                 .filter(part -> part.phase() != RegionRollout.Phase.ROLLED_BACK).toList();
         if (!recall.allowed() || recall.regions().size() == 1 || rollout.state().ended() || parts.size() < 2) {
@@ -53,7 +53,7 @@ public record RegionButton(String name, String verb, String body, String words) 
                 .map(RegionRollout::region)
                 .filter(region -> recall.regions().isEmpty() || recall.regions().contains(region))
                 .map(region -> {
-                    Recall there = recall.only(preview, rollout.model(), region).with(preview, rollout.model(),
+                    RollbackButtons there = recall.only(preview, rollout.model(), region).with(preview, rollout.model(),
                             rollout.version());
                     return new RegionButton("Take " + region + " out", "rollback", there.body(rollout.version()),
                             there.words(rollout.version()));

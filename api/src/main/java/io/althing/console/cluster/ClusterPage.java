@@ -42,7 +42,7 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
      * @param certificate of a node that does not answer, the last one that it named if that has expired
      */
     public record Node(Genesis.Member member, String part, String style, String state, Optional<Instant> since,
-            String note, String lag, String disk, Optional<Certificate> certificate) {}
+            String note, String lag, String disk, boolean diskLow, Optional<Certificate> certificate) {}
 
     /** The certificate that a node shows to the others. */
     public record Certificate(Instant ends, boolean expired) {}
@@ -123,12 +123,11 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 .map(fault -> fault.getKey() + ": " + fault.getValue()).sorted().collect(Collectors.joining("; "));
         if (heard.isEmpty() && faults.isEmpty()) {
             return new Node(member, part, "doubtful", "unknown", Optional.empty(),
-                    round.at().isEmpty() ? "this node is asking" : "its API is not among this node's api.peers", "", "",
-                    Optional.empty());
+                    round.at().isEmpty() ? "this node is asking" : "its API is not among this node's api.peers", "", "", false, Optional.empty());
         }
         return new Node(member, part, "bad", "does not answer",
                 Optional.of(heard.map(NodeWatch.Heard::at).orElse(round.started())),
-                (heard.isEmpty() ? "or longer: this node started then. " : "") + faults, "", "",
+                (heard.isEmpty() ? "or longer: this node started then. " : "") + faults, "", "", false,
                 heard.flatMap(last -> certificate(last.report(), round)).filter(Certificate::expired));
     }
 
@@ -137,10 +136,11 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
         long behind = round.heard().values().stream().mapToLong(other -> other.report().appliedIndex()).max().orElse(0)
                 - report.appliedIndex();
         boolean partitioned = report.leaderSilenceMillis() > USUAL_SILENCE_MILLIS;
+        boolean up = !report.fenced() && !partitioned && !report.differs();
         String state = report.fenced()
                 ? "stopped itself"
                 : partitioned ? "no quorum" : report.differs() ? "data differs" : "up";
-        return new Node(member, part, state.equals("up") ? "good" : "bad", state,
+        return new Node(member, part, up ? "good" : "bad", state,
                 Optional.of(heard.at()).filter(at -> partitioned && !report.fenced())
                         .map(at -> at.minusMillis(report.leaderSilenceMillis())),
                 report.fenced()
@@ -151,16 +151,14 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                                         ? "from that of another node, so nothing is promoted; its log says more"
                                         : "",
                 behind == 0
-                        ? (state.equals("up") ? "none" : "unknown")
+                        ? (up ? "none" : "unknown")
                         : behind + (behind == 1 ? " log entry" : " log entries"),
-                disk(report),
-                certificate(report, round));
+                disk(report), report.diskLow(), certificate(report, round));
     }
 
     private static String disk(NodeWatch.Report report) {
         return report.diskSize() == 0
-                ? report.disk()
-                : (report.disk().equals("nearly full") ? "nearly full: " : "") + size(report.diskFree()) + " free of "
+                ? (report.diskLow() ? "nearly full" : "") : (report.diskLow() ? "nearly full: " : "") + size(report.diskFree()) + " free of "
                         + size(report.diskSize());
     }
 

@@ -53,17 +53,17 @@ public final class NodeWatch implements AutoCloseable {
      * What a node says of itself.
      *
      * @param leaderSilenceMillis the {@link StoreStatus#age} of its state
-     * @param disk in words; empty if it does not say
+     * @param diskLow whether its disk is nearly full
      * @param diskFree in bytes, as is {@code diskSize}; both 0 if it does not say
      * @param certificateEnds in seconds of the epoch; 0 if it has none, or does not say
      * @param differs whether its data differs from another node's, and no majority says which is right
      */
-    public record Report(String node, long appliedIndex, long leaderSilenceMillis, boolean fenced, String disk,
+    public record Report(String node, long appliedIndex, long leaderSilenceMillis, boolean fenced, boolean diskLow,
             long diskFree, long diskSize, long certificateEnds, boolean differs) {
         public static Report of(StoreStatus status, MeterRegistry figures) {
             return new Report(status.node().value(), status.appliedIndex(), status.age().toMillis(),
                     status.fenced(),
-                    figure(figures, "althing.disk.low").map(low -> low > 0 ? "nearly full" : "has room").orElse(""),
+                    whole(figures, "althing.disk.low") > 0,
                     whole(figures, "althing.disk.free"), whole(figures, "althing.disk.size"),
                     whole(figures, "althing.certificate.expiry"), whole(figures, "althing.replicas.differ") > 0);
         }
@@ -124,7 +124,7 @@ public final class NodeWatch implements AutoCloseable {
         Report now = own.get();
         Map<String, Heard> heard = new HashMap<>(round.heard());
         heard.computeIfPresent(now.node(), (node, then) -> new Heard(
-                new Report(node, then.report().appliedIndex(), now.leaderSilenceMillis(), now.fenced(), now.disk(),
+                new Report(node, then.report().appliedIndex(), now.leaderSilenceMillis(), now.fenced(), now.diskLow(),
                         now.diskFree(), now.diskSize(), now.certificateEnds(), now.differs()),
                 clock.instant(), Optional.empty()));
         return new Round(round.at(), heard, round.faults(), started);
@@ -172,7 +172,7 @@ public final class NodeWatch implements AutoCloseable {
         }
         var said = new JsonObject(answer.body());
         return new Report(said.getString("node", ""), said.getLong("appliedIndex", 0L),
-                said.getLong("leaderSilenceMillis", 0L), said.getBoolean("fenced", false), said.getString("disk", ""),
+                said.getLong("leaderSilenceMillis", 0L), said.getBoolean("fenced", false), said.getBoolean("diskLow", false),
                 said.getLong("diskFree", 0L), said.getLong("diskSize", 0L), said.getLong("certificateEnds", 0L),
                 said.getBoolean("differs", false));
     }

@@ -4,7 +4,7 @@ import io.althing.catalog.ModelEntry;
 import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntry;
 import io.althing.console.action.Preview;
-import io.althing.console.action.Recall;
+import io.althing.console.action.RollbackButtons;
 import io.althing.console.action.RegionButton;
 import io.althing.console.action.RegionChoice;
 import io.althing.console.action.VersionChoice;
@@ -49,7 +49,7 @@ import java.util.stream.Stream;
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  * @param namesake what became of the model that had the name before, since old links lead here
  */
-public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton>> inOneRegion, RegionChoice regions,
+public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<RegionButton>> inOneRegion, RegionChoice regions,
         ModelEntry entry, List<Rollout> open, List<Alias> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,
@@ -75,10 +75,10 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     }
 
     public static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout) {
-        return of(state, name, layout, Recall.of(state, name, layout));
+        return of(state, name, layout, RollbackButtons.of(state, name, layout));
     }
 
-    static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout, Recall recall) {
+    static Optional<ModelPage> of(RegistryState state, ModelName name, PageLayout layout, RollbackButtons recall) {
         return ModelEntry.find(state, name)
                 .map(model -> new ModelPage(layout.about(state, name), recall,
                         RegionButton.of(new Preview(state, layout.actor()), name, recall),
@@ -259,7 +259,7 @@ public record ModelPage(PageLayout layout, Recall recall, List<List<RegionButton
     /** With these versions, and with what a quarantine would do for each that gets the button. */
     public ModelPage with(RegistryState state, List<VersionEntry> newest, boolean olderOnes) {
         var preview = new Preview(state, layout.actor());
-        Recall known = recall;
+        RollbackButtons known = recall;
         for (VersionEntry each : newest) {
             if (recall.allowed() && offersQuarantine(each)) {
                 known = known.with(preview, model().name(), each.version().version());

@@ -7,7 +7,7 @@ import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntries;
 import io.althing.catalog.VersionEntry;
 import io.althing.console.action.Preview;
-import io.althing.console.action.Recall;
+import io.althing.console.action.RollbackButtons;
 import io.althing.console.action.VersionChoice;
 import io.althing.console.layout.LogWalk;
 import io.althing.console.layout.PageLayout;
@@ -178,7 +178,7 @@ public record VersionsPage(ModelPage parent, List<Column> columns, Optional<Vers
                         Relative.madeFrom(state, version, List.of(), true, time -> true), Optional.empty(), List.of(),
                         Optional.empty(), List.of()))
                 .toList();
-        Recall recall = Recall.of(state, model, layout);
+        RollbackButtons recall = RollbackButtons.of(state, model, layout);
         for (Column column : columns) {
             if (!column.entry().stages().regions().isEmpty()) {
                 recall = recall.with(new Preview(state, layout.actor()), model, column.version().version());

@@ -12,7 +12,7 @@ import io.althing.registry.ModelDetails;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Sketching;
+import io.althing.registry.RowSummary;
 import io.althing.registry.Table;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.values.Hint;
@@ -112,7 +112,7 @@ public record ModelList(PageLayout layout, Search search, List<String> regions, 
         }
 
         @Override
-        public <T, S> Stream<S> sketches(Sketching<T, S> sketching, String prefix, Hint given) {
+        public <T, S> Stream<S> sketches(RowSummary<T, S> sketching, String prefix, Hint given) {
             if (!sketching.table().equals(Table.MODELS)) {
                 return whole.sketches(sketching, prefix, given);
             }

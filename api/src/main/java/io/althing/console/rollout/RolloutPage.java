@@ -1,7 +1,7 @@
 package io.althing.console.rollout;
 
 import io.althing.console.action.Preview;
-import io.althing.console.action.Recall;
+import io.althing.console.action.RollbackButtons;
 import io.althing.console.action.RegionButton;
 import io.althing.console.action.RegionChoice;
 import io.althing.console.layout.PageLayout;
@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  * @param refusal why the reader's approval would be refused
  * @param onStart the regions that get no canary, the freezes, and what its beginning would end of the rollout before
  */
-public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<RegionButton> exits, Reach reach,
+public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, List<RegionButton> exits, Reach reach,
         Journey journey, boolean approvable, boolean quarantined,
         List<Actor.Role> approvers, Promotion promotion, List<Region> waivable, String onAbort, String onReject,
         String refusal, String onStart, String onResume,
@@ -179,12 +179,12 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
             notes.add("Steering this rollout needs the role operator for " + rollout.model() + " in "
                     + rollout.scope().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
         }
-        if (reach != Reach.GONE && !recall.map(Recall::allowed).orElse(true)) {
+        if (reach != Reach.GONE && !recall.map(RollbackButtons::allowed).orElse(true)) {
             notes.add("A rollback needs the role operator for " + rollout.model() + " in at least one region.");
         }
         recall.filter(own -> reach == Reach.MAY_RETURN && !own.regions().isEmpty())
                 .ifPresent(own -> notes.add(own.withoutQuarantine(rollout.model(), rollout.version())));
-        recall.flatMap(Recall::main).filter(main -> !notes.isEmpty()).ifPresent(
+        recall.flatMap(RollbackButtons::main).filter(main -> !notes.isEmpty()).ifPresent(
                 main -> notes.add("For a segment, the roles must also hold for its main model " + main + "."));
         return notes;
     }
@@ -267,8 +267,8 @@ public record RolloutPage(PageLayout layout, Optional<Recall> recall, List<Regio
     private static RolloutPage of(RegistryState state, Rollout rollout, PageLayout layout) {
         Clock now = StepGates.clock(state, Instant.now());
         var preview = new Preview(state, layout.actor());
-        Optional<Recall> recall = state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
-                .map(version -> Recall.of(state, rollout.model(), layout).with(preview, rollout.model(),
+        Optional<RollbackButtons> recall = state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
+                .map(version -> RollbackButtons.of(state, rollout.model(), layout).with(preview, rollout.model(),
                         rollout.version()));
         boolean awaits = rollout.state() == Rollout.State.AWAITING_APPROVAL || rollout.urgencyAwaited().isPresent();
         boolean approvable = awaits && layout.reaches(rollout)

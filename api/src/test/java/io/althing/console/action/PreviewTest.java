@@ -57,7 +57,7 @@ class PreviewTest {
         plain.live(Town.V3);
         RolloutId id = plain.requests(Town.V2);
         plain.does(Town.OPERATOR, new Command.AbortRollout(id, "a slip"));
-        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words()).contains("will serve digits v2");
+        assertThat(RollbackButtons.of(plain.state(), DIGITS, FRAME).words()).contains("will serve digits v2");
         assertThat(RolloutPage.of(plain.state(), id, FRAME).orElseThrow().journey().parts())
                 .extracting(Journey.Part::phase).containsOnly("not begun");
     }
@@ -66,15 +66,15 @@ class PreviewTest {
     void the_emergency_rollback_names_its_version_while_a_newer_one_has_no_users() {
         town.live(Town.V2);
         town.rollout(Town.V3);
-        assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("As of now that is v2");
+        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words()).contains("As of now that is v2");
     }
 
     @Test
     void a_rollback_of_the_holdbacks_version_says_that_users_get_the_newer_one() {
         town.live(Town.V2);
-        assertThat(Recall.of(town.state(), DIGITS, FRAME).words(Town.V1))
+        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words(Town.V1))
                 .contains("will serve digits v2 to everybody.", "A rollback of v2 would now return to v1");
-        assertThat(Recall.of(town.state(), DIGITS, FRAME).words(Town.V2)).doesNotContain("A rollback of v1");
+        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words(Town.V2)).doesNotContain("A rollback of v1");
     }
 
     @Test
@@ -109,7 +109,7 @@ class PreviewTest {
         plain.live(Town.V2);
         plain.advance(plain.rollout(Town.V3), Town.AP);
 
-        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words(Town.V2)).contains("The rollout of digits v3 ends")
+        assertThat(RollbackButtons.of(plain.state(), DIGITS, FRAME).words(Town.V2)).contains("The rollout of digits v3 ends")
                 .doesNotContain("A rollback of v3");
     }
 
@@ -134,7 +134,7 @@ class PreviewTest {
 
     @Test
     void the_rollback_of_an_only_version_advises_a_stop() {
-        assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("model stop")
+        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words()).contains("model stop")
                 .doesNotContain("\"Roll back\"");
     }
 
@@ -293,7 +293,7 @@ class PreviewTest {
         plain.doesAt(Town.OPERATOR, plain.stored(Town.V1).revision(),
                 new Command.LiftQuarantine(DIGITS, Town.V1, "good"));
 
-        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words(Town.V2)).contains("the files of v1",
+        assertThat(RollbackButtons.of(plain.state(), DIGITS, FRAME).words(Town.V2)).contains("the files of v1",
                 "althing artifact put");
     }
 
@@ -315,7 +315,7 @@ class PreviewTest {
         plain.live(Town.V2);
         plain.advance(plain.rollout(Town.V1, Town.AP), Town.AP);
 
-        assertThat(Recall.of(plain.state(), DIGITS, FRAME).words(Town.V1))
+        assertThat(RollbackButtons.of(plain.state(), DIGITS, FRAME).words(Town.V1))
                 .contains("A rollback of v2 would now return to v1");
     }
 
@@ -347,7 +347,7 @@ class PreviewTest {
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
         town.confirmAll();
         town.requests(Town.V2);
-        assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("no region changes",
+        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words()).contains("no region changes",
                 "press \"Roll back\" beside");
     }
 
@@ -357,7 +357,7 @@ class PreviewTest {
                 new RegionPolicy.Step.Pause(Optional.of(2_000L)), new RegionPolicy.Step.SetWeight(10_000))));
         town.advance(town.rollout(Town.V2), Town.AP);
         town.confirmAll();
-        assertThat(Recall.of(town.state(), DIGITS, FRAME).words()).contains("Stop serving",
+        assertThat(RollbackButtons.of(town.state(), DIGITS, FRAME).words()).contains("Stop serving",
                 "canary v2, press \"Roll back\" beside");
     }
 

@@ -54,7 +54,7 @@ class ClusterPageTest extends OverviewSetUp {
             }
         }, Settings.on("127.0.0.1", 0).with(Anonymous.EVERYTHING));
         StoreStatus status = other.store().status();
-        var self = new NodeWatch.Report(members.getFirst().value(), 47, 0, false, "nearly full", 300L << 20, 20L << 30,
+        var self = new NodeWatch.Report(members.getFirst().value(), 47, 0, false, true, 300L << 20, 20L << 30,
                 NOON.plusSeconds(60).getEpochSecond(), false);
         try (var agents = new AgentPages(new Peers(List.of(other.base()), Optional.empty(), Optional.empty()),
                 now::get);
@@ -133,7 +133,7 @@ class ClusterPageTest extends OverviewSetUp {
         try (TestRegion region = TestRegion.start(data);
                 var agents = new AgentPages(Peers.none(), now::get);
                 NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1,
-                        Duration.between(NOON, now.get()).toMillis(), false, "", 0, 0, 0, false))) {
+                        Duration.between(NOON, now.get()).toMillis(), false, false, 0, 0, 0, false))) {
             watch.ask().join();
             now.set(NOON.plusSeconds(8));
 
@@ -148,7 +148,7 @@ class ClusterPageTest extends OverviewSetUp {
         String self = town.state().all(Table.MEMBERS, "").getFirst().node().value();
         try (TestRegion region = TestRegion.start(data);
                 var agents = new AgentPages(Peers.none(), now::get);
-                NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1, 0, false, "", 0, 0, 0, true))) {
+                NodeWatch watch = agents.nodes(() -> new NodeWatch.Report(self, 1, 0, false, false, 0, 0, 0, true))) {
             assertThat(overview().with(page(region.store().status(), watch.ask().join())).lanes())
                     .extracting(Overview.Lane::health).containsOnlyOnce("node " + self + ": data differs");
         }

@@ -2,7 +2,7 @@ package io.althing.console.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.console.action.Recall;
+import io.althing.console.action.RollbackButtons;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.rollout.RolloutPage;
 import io.althing.registry.Papers;
@@ -25,8 +25,8 @@ class SegmentPagesTest {
     private final Town town = Town.serving(0);
     private final TownSegment pro = TownSegment.created(town, "pro");
 
-    private Recall recall() {
-        return Recall.of(town.state(), PRO, FRAME);
+    private RollbackButtons recall() {
+        return RollbackButtons.of(town.state(), PRO, FRAME);
     }
 
     @Test

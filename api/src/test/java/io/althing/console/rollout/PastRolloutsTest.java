@@ -3,7 +3,7 @@ package io.althing.console.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.console.Overview;
-import io.althing.console.action.Recall;
+import io.althing.console.action.RollbackButtons;
 import io.althing.console.layout.PageLayout;
 import io.althing.registry.Town;
 import io.althing.registry.command.CatalogCommand;
@@ -36,7 +36,7 @@ class PastRolloutsTest {
         town.does(Town.ADMIN, new CatalogCommand.DeleteModel(Town.DIGITS, "retired"));
         town.does(Town.OPERATOR, new Command.CreateModel(Town.DIGITS, "", "olga"));
         assertThat(overview(town).lanes()).isNotEmpty().flatMap(Overview.Lane::serving).isEmpty();
-        assertThat(Recall.of(town.state(), Town.DIGITS, layout()).words())
+        assertThat(RollbackButtons.of(town.state(), Town.DIGITS, layout()).words())
                 .endsWith("no region is to serve this model.");
     }
 

@@ -3,7 +3,7 @@ package io.althing.console.rollout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.console.Overview;
-import io.althing.console.action.Recall;
+import io.althing.console.action.RollbackButtons;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.model.ModelPage;
 import io.althing.registry.Papers;
@@ -87,7 +87,7 @@ class RolloutPageTest {
         town.does(Town.agent(Town.AP), new Command.OpenRollbackVote(vote, id, Town.AP, failed.evidence(),
                 "latency rose", true, failed.checkCounts(), failed.journal(), failed.signature()));
 
-        assertThat(Recall.of(town.state(), Town.DIGITS, FRAME).words(Town.V2))
+        assertThat(RollbackButtons.of(town.state(), Town.DIGITS, FRAME).words(Town.V2))
                 .contains("ap-south will finish its rollback at once").doesNotContain("no region changes");
     }
 
@@ -119,10 +119,10 @@ class RolloutPageTest {
     @Test
     void the_dialog_of_a_rollback_says_what_regions_will_serve() {
         Town town = Town.serving();
-        assertThat(Recall.of(town.state(), Town.DIGITS, FRAME).words(Town.V1))
+        assertThat(RollbackButtons.of(town.state(), Town.DIGITS, FRAME).words(Town.V1))
                 .contains("would be refused: no region has served another");
         town.live(Town.V2);
-        assertThat(Recall.of(town.state(), Town.DIGITS, FRAME).words())
+        assertThat(RollbackButtons.of(town.state(), Town.DIGITS, FRAME).words())
                 .endsWith("that is v2: ap-south, eu-west, us-east will serve digits v1 to everybody.");
     }
 

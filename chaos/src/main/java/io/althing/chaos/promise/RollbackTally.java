@@ -63,7 +63,7 @@ public final class RollbackTally {
 
     private boolean vetoed(RollbackVote.Result result, RollbackVote.Counts said) {
         return chose(result == RollbackVote.Result.KEEP ? Vote.Choice.KEEP : Vote.Choice.ROLLBACK).stream()
-                .anyMatch(region -> (said.rule() + ",").startsWith("veto of " + region + ","));
+                .anyMatch(region -> said.cause().main().equals(new Cause.Veto(region)));
     }
 
     /** The regions whose latest vote is this. */

@@ -5,7 +5,7 @@ import io.althing.client.ArtifactFile;
 import io.althing.client.Download;
 import io.althing.client.ExitCode;
 import io.althing.client.FileErrors;
-import io.althing.client.Headway;
+import io.althing.client.TransferProgress;
 import io.althing.client.RateLimit;
 import io.althing.client.UserError;
 import io.althing.client.WholePath;
@@ -104,7 +104,7 @@ final class ArrivingFile {
 
     private void download(ApiClient client, Consumer<String> progress) {
         var limit = new RateLimit();
-        var headway = new Headway();
+        var headway = new TransferProgress();
         long began = arrived();
         long told = 0;
         for (int repeats = 0;; repeats++) {

@@ -71,7 +71,7 @@ final class RegionDrainCommand extends GuidedCommand {
 
     /** A lull is watched to its end, however short the timeout: the next command would have to begin anew. */
     private void awaitLull(Members members) throws InterruptedException {
-        var lull = new Lull(atMost);
+        var lull = new IdleRegionCheck(atMost);
         var idle = new AtomicBoolean();
         long began = System.nanoTime();
         for (boolean first = true;; first = false) {

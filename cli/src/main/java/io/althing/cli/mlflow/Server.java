@@ -1,5 +1,6 @@
 package io.althing.cli.mlflow;
 
+import io.althing.time.Poll;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
@@ -35,7 +36,7 @@ record Server(String base, HttpClient http, Supplier<Optional<String>> authoriza
 
     private static final String API = "/api/2.0/mlflow/";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final int TRIES = 8;
+    private static final Poll RETRIES = Poll.every(Duration.ofSeconds(1)).backingOffTo(Duration.ofSeconds(7)).atMost(Duration.ofSeconds(28));
     /** Bytes a second of the slowest upload. */
     private static final int SLOWEST = 64 << 10;
 
@@ -125,12 +126,7 @@ record Server(String base, HttpClient http, Supplier<Optional<String>> authoriza
     /** After 429 and 503 nothing has been changed, so any request is repeated. */
     private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         try {
-            HttpResponse<T> answer = Http.send(http, request.build(), body);
-            for (int tries = 1; tries < TRIES && (answer.statusCode() == 429 || answer.statusCode() == 503); tries++) {
-                Thread.sleep(Duration.ofSeconds(tries));
-                answer = Http.send(http, request.build(), body);
-            }
-            return answer;
+            return RETRIES.result(() -> Http.send(http, request.build(), body), answer -> answer.statusCode() != 429 && answer.statusCode() != 503);
         } catch (IOException e) {
             throw new UserError(ExitCode.UNREACHABLE, base + " gives no answer ("
                     + (e instanceof ConnectException ? "nobody listens, or the host is not known" : e.getMessage())

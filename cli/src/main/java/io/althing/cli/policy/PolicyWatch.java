@@ -80,7 +80,7 @@ public final class PolicyWatch {
     private static final class Wish {
         private final RequestedRollout asked;
         private News news;
-        private Optional<Meanwhile> waiting = Optional.empty();
+        private Optional<VersionChangesWhileWaiting> waiting = Optional.empty();
 
         private Wish(RequestedRollout asked, News news) {
             this.asked = asked;
@@ -269,8 +269,8 @@ public final class PolicyWatch {
             case PolicyFile.Result.ForRollout rollout -> {
                 var wanted = new FileRollout(path, rollout.rollout(), rollout.file());
                 Wish wish = wish(its, rollout.rollout().gist());
-                Meanwhile meanwhile = wish.waiting.map(Meanwhile::again)
-                        .orElseGet(() -> new Meanwhile(clock.instant()));
+                VersionChangesWhileWaiting meanwhile = wish.waiting.map(VersionChangesWhileWaiting::again)
+                        .orElseGet(() -> new VersionChangesWhileWaiting(clock.instant()));
                 wish.waiting = Optional.of(meanwhile).filter(waited -> wish.news != News.NONE);
                 Reason reason = Reason.of(wish.asked);
                 if (!overruled.containsKey(reason)) {

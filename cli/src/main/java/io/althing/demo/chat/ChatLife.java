@@ -1,5 +1,8 @@
 package io.althing.demo.chat;
 
+import io.althing.client.Answers;
+import io.althing.answer.ModelStatus;
+import io.althing.answer.VersionStatus;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiClient;
@@ -74,8 +77,7 @@ public final class ChatLife {
     public Optional<String> begin(LocalCluster cluster, Console console) throws InterruptedException {
         ApiClient operator = cluster.client("operator");
         ApiClient approver = cluster.client("approver-1");
-        JsonNode there = operator.send(ApiRequest.get("/v1/models/" + MODEL)).json();
-        if (!there.path("description").asText().equals(DESCRIPTION)) {
+        if (Answers.find(operator, "/v1/models/" + MODEL, ModelStatus.class).filter(there -> there.row().description().equals(DESCRIPTION)).isEmpty()) {
             operator.need(ApiRequest.post("/v1/models",
                     JsonNodes.object().put("model", MODEL).put("description", DESCRIPTION).put("owner", "ml-platform"))
                     .withKey("demo-model-chat"));
@@ -85,7 +87,7 @@ public final class ChatLife {
         missing.forEach(version -> register(operator, version));
         for (Version version : missing) {
             cluster.until(MODEL + " " + version.name() + " to be ready", PATIENCE,
-                    () -> operator.need(shown(version)).json().path("ready").asBoolean());
+                    () -> operator.need(shown(version)).as(VersionStatus.class).row().ready());
         }
         Optional<String> first = Rollouts.numbered(operator, approver, MODEL, 1, "the first version");
         if (first.isPresent()) {

@@ -1,5 +1,7 @@
 package io.althing.demo.report;
 
+import java.util.Arrays;
+import io.althing.registry.RollbackVote;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.chart.Bars;
 import io.althing.chart.Plot;
@@ -59,16 +61,15 @@ final class Charts {
         return plot.svg();
     }
 
-    /** @param settled the event that settled the vote */
-    static String tally(JsonNode settled) {
-        JsonNode counts = settled.path("counts");
+    static String tally(RollbackVote.Counts counts) {
+        int[] given = {counts.rollback(), counts.keep(), counts.abstain(), counts.silent()};
         List<String> choices = List.of("rollback", "keep", "abstain", "silent");
         List<String> colors = List.of("#d55e00", "#009e73", "#a3b8cc", "#dddddd");
-        int needed = counts.path("needed").asInt();
+        int needed = counts.needed();
         var bars = new Bars("votes", choices.size(), 110,
-                Math.max(1, Math.max(needed, choices.stream().mapToInt(choice -> counts.path(choice).asInt()).sum())));
+                Math.max(1, Math.max(needed, Arrays.stream(given).sum())));
         for (int i = 0; i < choices.size(); i++) {
-            int votes = counts.path(choices.get(i)).asInt();
+            int votes = given[i];
             bars.bar(choices.get(i), votes, Integer.toString(votes), colors.get(i));
         }
         return bars.bound(needed, needed + " needed").svg();

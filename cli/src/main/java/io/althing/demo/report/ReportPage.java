@@ -1,5 +1,7 @@
 package io.althing.demo.report;
 
+
+import io.althing.registry.command.Event.RollbackVoteSettled;
 import io.althing.client.EventStream.Occurred;
 import io.althing.demo.step.EvidenceLog;
 import io.althing.demo.step.Timeline;
@@ -136,9 +138,7 @@ public final class ReportPage {
 
     /** The vote on the bad version, if there was one. */
     public Optional<Vote> vote() {
-        return report.timeline().find("rollback-vote-settled", e -> true).stream().findFirst()
-                .map(settled -> new Vote(settled.data().path("result").asText(),
-                        settled.data().path("counts").path("rule").asText(), Charts.tally(settled.data())));
+        return report.timeline().find(RollbackVoteSettled.class, _ -> true).stream().findFirst().map(Timeline.Seen::event).map(settled -> new Vote(settled.result().name().toLowerCase(Locale.ROOT), settled.counts().rule(), Charts.tally(settled.counts())));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.althing.demo.step;
 
+import io.althing.registry.policy.PolicySet;
+import io.althing.registry.command.Event;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiRequest;
 import io.althing.client.EventStream.Occurred;
@@ -40,33 +42,29 @@ public final class AgreePolicies implements DemoStep {
                 StandardCopyOption.REPLACE_EXISTING);
         cluster.startAgents();
         cluster.awaitGateways(PATIENCE);
-        Occurred rejected = context.timeline().await("candidate-rejected", e -> true, PATIENCE);
-        JsonNode objection = objection(context);
-        String words = "eu-west rejects " + objection.path("region").asText() + "'s file: "
-                + objection.path("field").asText() + " is " + objection.path("value").asText() + ", eu-west's bound is "
-                + objection.path("bound").asText();
+        var rejected = context.timeline().await(Event.CandidateRejected.class, _ -> true, PATIENCE);
+        PolicySet.Objection objection = objection(context);
+        String words = "eu-west rejects " + objection.region() + "'s file: "
+                + objection.field() + " is " + objection.value() + ", eu-west's bound is "
+                + objection.bound();
         context.console().say(words);
-        Figures.require(objection.path("region").asText().equals("ap-south"), "eu-west rejects the file of ap-south");
+        Figures.require(objection.region().equals(DemoContext.AP), "eu-west rejects the file of ap-south");
         replace(policies.resolve("ap-south.yaml"), cluster.files().policy(DemoContext.AP));
-        Occurred committed = context.timeline().await("policy-set-activated", e -> true, PATIENCE);
-        int files = context.at(DemoContext.US).need(ApiRequest.get("/v1/policy-sets/" + FIRST)).json().path("files")
+        var committed = context.timeline().await(Event.PolicySetActivated.class, _ -> true, PATIENCE);
+        int files = context.at(DemoContext.US).need(ApiRequest.get("/v1/policy-sets/" + FIRST)).as(PolicySet.class).files()
                 .size();
         Figures.require(files == cluster.regions().size(), "policy set 1 holds one file of each region");
-        Duration agreed = Duration.between(Timeline.at(rejected), Timeline.at(committed));
+        Duration agreed = Duration.between(rejected.at(), committed.at());
         long live = Rollouts.golive(context, "v1");
         context.traffic().start();
         return new Figures().put("objection", words).put("milliseconds from rejection to agreement", agreed.toMillis())
-                .put("policySet", committed.data().path("policySet").asLong())
+                .put("policySet", committed.event().policySet())
                 .put("milliseconds until v1 is live everywhere", live);
     }
 
-    private static JsonNode objection(DemoContext context) throws InterruptedException {
+    private static PolicySet.Objection objection(DemoContext context) throws InterruptedException {
         return context.cluster().await().value("eu-west's objection", PATIENCE,
-                () -> context.timeline().find("candidate-voted",
-                        e -> e.data().path("vote").path("region").asText().equals("eu-west")).stream()
-                        .map(e -> e.data().path("vote").path("objections").path(0)).filter(JsonNode::isObject)
-                        .findFirst()
-                        .or(Optional::empty));
+                () -> context.timeline().find(Event.CandidateVoted.class, e -> e.vote().region().equals(DemoContext.EU)).stream().flatMap(seen -> seen.event().vote().objections().stream()).findFirst());
     }
 
     private static void replace(Path from, Path to) throws IOException {

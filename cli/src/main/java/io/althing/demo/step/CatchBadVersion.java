@@ -1,5 +1,13 @@
 package io.althing.demo.step;
 
+
+import java.util.Locale;
+import io.althing.client.Answers;
+import io.althing.answer.VoteStatus;
+import io.althing.registry.Vote;
+import io.althing.registry.RollbackVote;
+import io.althing.registry.Rollout.State;
+import io.althing.registry.command.Event;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiRequest;
 import io.althing.client.EventStream.Occurred;
@@ -25,28 +33,27 @@ public final class CatchBadVersion implements DemoStep {
     public Figures run(DemoContext context) throws Exception {
         String rollout = Rollouts.start(context, "v3", "the best by its own validation");
         context.story().badRollout(rollout);
-        Occurred opened = context.timeline().await("rollback-vote-opened", Timeline.of(rollout), PATIENCE);
-        Occurred settled = context.timeline().await("rollback-vote-settled",
-                e -> e.data().path("rollbackVote").asText().equals(opened.data().path("rollbackVote").asText()),
+        var opened = context.timeline().await(Event.RollbackVoteOpened.class, e -> e.rollout().value().equals(rollout), PATIENCE);
+        var settled = context.timeline().await(Event.RollbackVoteSettled.class, e -> e.rollbackVote().equals(opened.event().rollbackVote()),
                 PATIENCE);
-        Figures.require(settled.data().path("result").asText().equals("rollback"),
+        Figures.require(settled.event().result() == RollbackVote.Result.ROLLBACK,
                 "the rollback vote decides to roll back");
         for (Region region : context.cluster().regions()) {
             Rollouts.awaitEffective(context, region, "v2");
         }
-        String end = Rollouts.awaitEnd(context, rollout);
-        Figures.require(end.equals("recovered"), "users recover; the rollout ended " + end);
+        State end = Rollouts.awaitEnd(context, rollout);
+        Figures.require(end == State.RECOVERED, "users recover; the rollout ended " + end);
         return figures(context, rollout, opened, settled);
     }
 
-    private static Figures figures(DemoContext context, String rollout, Occurred opened, Occurred settled) {
+    private static Figures figures(DemoContext context, String rollout, Timeline.Seen<Event.RollbackVoteOpened> opened, Timeline.Seen<Event.RollbackVoteSettled> settled) {
         TrafficLog log = context.traffic().log();
-        Instant failed = Timeline.at(opened);
+        Instant failed = opened.at();
         Instant last = log.lastAnswerBy("v3").orElse(failed);
-        Figures figures = new Figures().put("analysis failed in", opened.data().path("opener").asText())
-                .put("rule that decided", settled.data().path("counts").path("rule").asText())
+        Figures figures = new Figures().put("analysis failed in", opened.event().opener().map(Region::value).orElse(""))
+                .put("rule that decided", settled.event().counts().rule())
                 .put("milliseconds from there to the regions' decision",
-                        Duration.between(failed, Timeline.at(settled)).toMillis())
+                        Duration.between(failed, settled.at()).toMillis())
                 .put("milliseconds from there to the last answer by v3",
                         Math.max(0, Duration.between(failed, last).toMillis()));
         for (Region region : context.cluster().regions()) {
@@ -54,12 +61,9 @@ public final class CatchBadVersion implements DemoStep {
         }
         log.accuracy("v3").ifPresent(a -> figures.put("v3 accuracy on live traffic", RollOutGoodVersion.rounded(a)));
         reach(log, figures);
-        JsonNode rollbackVote = context.as("")
-                .need(ApiRequest.get("/v1/rollback-votes/" + opened.data().path("rollbackVote").asText()))
-                .json();
-        for (JsonNode vote : rollbackVote.path("votes")) {
-            figures.put(vote.path("region").asText() + " votes",
-                    vote.path("choice").asText() + " (" + vote.path("basis").asText() + ")");
+        for (Vote vote : Answers.get(context.as(""), "/v1/rollback-votes/" + opened.event().rollbackVote(), VoteStatus.class).votes()) {
+            figures.put(vote.region() + " votes",
+                    vote.choice().name().toLowerCase(Locale.ROOT) + " (" + vote.basis() + ")");
         }
         figures.put("requests failed so far", log.failed());
         return figures;

@@ -1,5 +1,7 @@
 package io.althing.demo.step;
 
+import io.althing.registry.values.NodeId;
+import io.althing.answer.ClusterStatus;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
@@ -59,7 +61,7 @@ public final class CutRegion implements DemoStep {
     }
 
     private static String leader(ApiClient region) {
-        return region.need(ApiRequest.get("/v1/cluster?consistency=local")).json().path("leader").asText();
+        return region.need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class).leader().map(NodeId::value).orElse("");
     }
 
     private static void refusesToPromote(DemoContext context, Figures figures) {
@@ -114,7 +116,6 @@ public final class CutRegion implements DemoStep {
     }
 
     private static long applied(DemoContext context, Region region) {
-        JsonNode status = context.at(region).need(ApiRequest.get("/v1/cluster?consistency=local")).json();
-        return status.path("appliedIndex").asLong();
+        return context.at(region).need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class).appliedIndex();
     }
 }

@@ -1,5 +1,10 @@
 package io.althing.demo.step;
 
+import java.util.stream.Collectors;
+import io.althing.client.Listing;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.values.NodeId;
+import io.althing.answer.ClusterStatus;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
@@ -80,8 +85,7 @@ public final class KillLeader implements DemoStep {
     }
 
     private static Region leader(DemoContext context) {
-        String node = context.as("").need(ApiRequest.get("/v1/cluster?consistency=local")).json().path("leader")
-                .asText();
+        String node = context.as("").need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class).leader().map(NodeId::value).orElse("");
         return context.cluster().regions().stream().filter(r -> ClusterFiles.node(r).equals(node)).findFirst()
                 .orElseThrow(() -> new UserError(ExitCode.REFUSED, "no region's node leads"));
     }
@@ -92,14 +96,6 @@ public final class KillLeader implements DemoStep {
     }
 
     private static Map<String, String> tags(DemoContext context) {
-        Map<String, String> tags = new HashMap<>();
-        String page = "";
-        do {
-            JsonNode list = context.as("").need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/tags?pageSize=1000"
-                    + (page.isEmpty() ? "" : "&pageToken=" + page))).json();
-            list.path("items").forEach(t -> tags.put(t.path("key").asText(), t.path("value").asText()));
-            page = list.path("nextPageToken").asText("");
-        } while (!page.isEmpty());
-        return tags;
+        return Listing.of(context.as(""), "/v1/models/" + DemoContext.MODEL + "/tags", Tag.class).stream().collect(Collectors.toMap(Tag::key, Tag::value));
     }
 }

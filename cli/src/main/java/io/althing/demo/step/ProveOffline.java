@@ -1,5 +1,6 @@
 package io.althing.demo.step;
 
+import io.althing.registry.command.Event;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.audit.note.Trust;
@@ -53,7 +54,7 @@ public final class ProveOffline implements DemoStep {
     private static long rollback(DemoContext context) {
         String rollout = context.story().badRollout()
                 .orElseThrow(() -> new IllegalStateException("no bad version was rolled out"));
-        List<Occurred> back = context.timeline().find("region-rolled-back", Timeline.of(rollout));
+        var back = context.timeline().find(Event.RegionRolledBack.class, e -> e.rollout().value().equals(rollout));
         if (back.isEmpty()) {
             throw new IllegalStateException("rollout " + rollout + " was not rolled back");
         }

@@ -1,5 +1,6 @@
 package io.althing.demo.step;
 
+import io.althing.answer.VersionStatus;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.client.ApiClient;
@@ -87,8 +88,7 @@ public final class RegisterVersions implements DemoStep {
     }
 
     private static int verifiedIn(ApiClient client, TrainedVersion version) {
-        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).json()
-                .path("verifiedIn").size();
+        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).as(VersionStatus.class).row().verifiedIn().size();
     }
 
     private static int verifyCopies(DemoContext context, TrainedVersion version) {

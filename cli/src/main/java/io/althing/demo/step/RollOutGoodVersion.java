@@ -1,5 +1,6 @@
 package io.althing.demo.step;
 
+import io.althing.registry.Rollout.State;
 import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +16,8 @@ public final class RollOutGoodVersion implements DemoStep {
     public Figures run(DemoContext context) throws Exception {
         Instant began = Instant.now();
         String rollout = Rollouts.start(context, "v2", "reads digits better");
-        String end = Rollouts.awaitEnd(context, rollout);
-        Figures.require(end.equals("succeeded"), "the rollout of v2 succeeds; it ended " + end);
+        State end = Rollouts.awaitEnd(context, rollout);
+        Figures.require(end == State.SUCCEEDED, "the rollout of v2 succeeds; it ended " + end);
         Figures figures = new Figures().put("milliseconds until promoted everywhere",
                 Duration.between(began, Instant.now()).toMillis());
         for (Region region : context.cluster().regions()) {

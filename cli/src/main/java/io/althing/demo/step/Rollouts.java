@@ -1,5 +1,9 @@
 package io.althing.demo.step;
 
+import io.althing.registry.values.VersionId;
+import io.althing.registry.Rollout.State;
+import io.althing.registry.Rollout;
+import io.althing.registry.command.Event;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
@@ -17,9 +21,8 @@ import java.util.Set;
 /** What the steps do with rollouts. */
 public final class Rollouts {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Set<String> ENDED = Set.of("succeeded", "succeeded-partly", "recovered", "escalated",
-            "aborted");
-    private static final Set<String> UNDER_WAY = Set.of("awaiting-approval", "running");
+    
+    private static final Set<State> UNDER_WAY = Set.of(State.AWAITING_APPROVAL, State.RUNNING);
 
     private Rollouts() {}
 
@@ -33,10 +36,10 @@ public final class Rollouts {
         return approved(approver, request(operator, DemoContext.MODEL, version, reason));
     }
 
-    private static JsonNode request(ApiClient operator, String model, String version, String reason) {
+    private static Rollout request(ApiClient operator, String model, String version, String reason) {
         return operator.need(ApiRequest.post("/v1/rollouts",
                 JsonNodes.object().put("model", model).put("version", version).put("reason", reason))
-                .withKey("demo-rollout-" + model + "-" + version)).json();
+                .withKey("demo-rollout-" + model + "-" + version)).as(Rollout.class);
     }
 
     /** Starts v1, or goes on with that; empty if the model is past its first rollout, for then people have chosen what it serves. */
@@ -47,51 +50,49 @@ public final class Rollouts {
     /** Starts the model's rollout of that number, which brings the version of that number, or goes on with it; empty if people have done otherwise. */
     public static Optional<String> numbered(ApiClient operator, ApiClient approver, String model, int number,
             String reason) {
-        JsonNode earlier = Listing.all(operator, "/v1/rollouts?model=" + model).path("items");
+        List<Rollout> earlier = Listing.of(operator, "/v1/rollouts?model=" + model, Rollout.class);
         if (earlier.size() == number - 1
-                && earlier.valueStream().allMatch(own -> own.path("state").asText().equals("succeeded"))) {
+                && earlier.stream().allMatch(own -> own.state() == State.SUCCEEDED)) {
             return Optional.of(approvedIfPermitted(approver, request(operator, model, "v" + number, reason)));
         }
-        return earlier.valueStream()
-                .filter(own -> earlier.size() == number && UNDER_WAY.contains(own.path("state").asText())).findFirst()
+        return earlier.stream()
+                .filter(own -> earlier.size() == number && UNDER_WAY.contains(own.state())).findFirst()
                 .map(only -> approvedIfPermitted(approver, only));
     }
 
     /** The rollout keeps waiting where a policy accepts only admins. */
-    private static String approvedIfPermitted(ApiClient approver, JsonNode rollout) {
+    private static String approvedIfPermitted(ApiClient approver, Rollout rollout) {
         try {
             return approved(approver, rollout);
         } catch (ApiProblemException refused) {
             if (refused.problem().status() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw refused;
             }
-            return rollout.path("id").asText();
+            return rollout.id().value();
         }
     }
 
-    private static String approved(ApiClient approver, JsonNode rollout) {
-        String id = rollout.path("id").asText();
-        if (rollout.path("state").asText().equals("awaiting-approval") && rollout.path("approvals").isEmpty()) {
+    private static String approved(ApiClient approver, Rollout rollout) {
+        String id = rollout.id().value();
+        if (rollout.state() == State.AWAITING_APPROVAL && rollout.approvals().isEmpty()) {
             approver.need(ApiRequest.post("/v1/rollouts/" + id + "/approve",
                     JsonNodes.object().put("meaning", "approve").put("comment", "looks good"))
                     .withKey("demo-approve-" + id)
-                    .ifMatch(rollout.path("revision").asLong()));
+                    .ifMatch(rollout.revision()));
         }
         return id;
     }
 
     /** Waits until the rollout has ended; how it did. */
-    static String awaitEnd(DemoContext context, String rollout) throws InterruptedException {
-        return context.timeline().await("rollout-moved",
-                e -> Timeline.of(rollout).test(e) && ENDED.contains(e.data().path("state").asText()), PATIENCE).data()
-                .path("state").asText();
+    static State awaitEnd(DemoContext context, String rollout) throws InterruptedException {
+        return context.timeline().await(Event.RolloutMoved.class, e -> e.rollout().value().equals(rollout) && e.state().ended(), PATIENCE).event().state();
     }
 
     /** Rolls out the first version and waits until every gateway serves it; milliseconds it took. */
     static long golive(DemoContext context, String version) throws InterruptedException {
         Instant began = Instant.now();
         String rollout = start(context, version, "the first version");
-        Figures.require(awaitEnd(context, rollout).equals("succeeded"), version + " goes live");
+        Figures.require(awaitEnd(context, rollout) == State.SUCCEEDED, version + " goes live");
         for (Region region : context.cluster().regions()) {
             awaitEffective(context, region, version);
         }
@@ -101,17 +102,15 @@ public final class Rollouts {
     /** Waits until the region has confirmed that it serves only the version. */
     static void awaitEffective(DemoContext context, Region region, String version) throws InterruptedException {
         context.cluster().await().until(region + " to confirm that it serves " + version, PATIENCE,
-                () -> context.timeline().find("actual-reported",
-                        e -> e.data().path("region").asText().equals(region.value())).stream()
-                        .reduce((earlier, later) -> later).map(e -> e.data().path("actual"))
-                        .filter(e -> e.path("stable").asText().equals(version) && !e.has("canary")).isPresent());
+                () -> context.timeline().find(Event.ActualReported.class, e -> e.region().equals(region)).stream()
+                        .reduce((earlier, later) -> later).map(seen -> seen.event().actual())
+                        .filter(e -> e.stable().equals(Optional.of(new VersionId(version))) && e.canary().isEmpty()).isPresent());
     }
 
     /** The weights a region's canary went through, in percent. */
     static List<Double> weights(DemoContext context, String rollout, Region region) {
         return context.timeline()
-                .find("region-advanced",
-                        e -> Timeline.of(rollout).test(e) && e.data().path("region").asText().equals(region.value()))
-                .stream().map(e -> e.data().path("weightBasisPoints").asInt() / 100.0).toList();
+                .find(Event.RegionAdvanced.class, e -> e.rollout().value().equals(rollout) && e.region().equals(region))
+                .stream().map(seen -> seen.event().weightBasisPoints() / 100.0).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.demo.step;
 
+import io.althing.registry.command.Event;
 import io.althing.client.ApiClient;
 import io.althing.client.EventStream;
 import io.althing.client.EventStream.Occurred;
@@ -23,6 +24,7 @@ public final class Timeline implements AutoCloseable {
             + "|actual-reported|serving-stopped|model-rolled-back|candidate-rejected|policy-set-activated");
     private static final long PAUSE_MILLIS = 100;
 
+    private final List<Seen<Event>> decoded = new CopyOnWriteArrayList<>();
     private final List<Occurred> events = new CopyOnWriteArrayList<>();
     private final List<ApiClient> places;
     private final Console console;
@@ -51,7 +53,9 @@ public final class Timeline implements AutoCloseable {
                 for (Optional<Occurred> next = stream.next(); next.isPresent(); next = stream.next()) {
                     last = Optional.of(next.get().id());
                     first = false;
-                    events.add(next.get());
+                    Occurred occurred = next.get();
+                    events.add(occurred);
+                    occurred.event().ifPresent(event -> decoded.add(new Seen<>(event, occurred.id(), at(occurred))));
                     sentence(next.get()).ifPresent(console::say);
                 }
             } catch (IOException | UserError e) {
@@ -78,25 +82,27 @@ public final class Timeline implements AutoCloseable {
         return List.copyOf(events);
     }
 
+    /** An event, with its place in the stream and its time. */
+    public record Seen<E extends Event>(E event, String id, Instant at) {}
+
     /** The events of a type that satisfy the condition. */
-    public List<Occurred> find(String type, Predicate<Occurred> condition) {
-        return events.stream().filter(e -> e.type().equals(type) && condition.test(e)).toList();
+    public <E extends Event> List<Seen<E>> find(Class<E> type, Predicate<E> condition) {
+        return decoded.stream().filter(seen -> type.isInstance(seen.event()))
+                .map(seen -> new Seen<>(type.cast(seen.event()), seen.id(), seen.at()))
+                .filter(seen -> condition.test(seen.event())).toList();
     }
 
     /** Waits until there is such an event, or returns it at once if it was there. */
-    public Occurred await(String type, Predicate<Occurred> condition, Duration patience) throws InterruptedException {
-        return await.value("the event " + type, patience, () -> find(type, condition).stream().findFirst());
+    public <E extends Event> Seen<E> await(Class<E> type, Predicate<E> condition, Duration patience) throws InterruptedException {
+        return await.value("the event " + type.getSimpleName(), patience, () -> find(type, condition).stream().findFirst());
     }
 
     /** When an event happened, by the leader's stamp. */
     public static Instant at(Occurred event) {
-        return Instant.parse(event.json().path("time").asText());
+        return Instant.parse(event.time());
     }
 
-    /** An event of the rollout. */
-    public static Predicate<Occurred> of(String rollout) {
-        return event -> event.data().path("rollout").asText().equals(rollout);
-    }
+    
 
     @Override
     public void close() {

@@ -3,7 +3,7 @@ package io.althing.cli.artifact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.cli.Cli;
-import io.althing.client.Headway;
+import io.althing.client.TransferProgress;
 import io.althing.node.EmbeddedNodes;
 import io.althing.relay.Relay;
 import io.althing.web.FreePorts;
@@ -48,7 +48,7 @@ class ArtifactCommandsTest {
         line = Relay.start(0, new InetSocketAddress(InetAddress.getLoopbackAddress(), port + 1));
         Path endpoints = dir.resolve("town/endpoints.json");
         Files.writeString(endpoints, Files.readString(endpoints).replace(":" + (port + 1), ":" + line.port()));
-        var headway = new Headway();
+        var headway = new TransferProgress();
         while (!Cli.said("artifact list --target " + endpoints).contains("no stored files")) {
             assertThat(headway.triesAgain()).as("the node starts").isTrue();
         }

@@ -19,7 +19,7 @@ import io.althing.serving.upstream.Connections;
 import io.althing.serving.upstream.Loop;
 import io.althing.serving.upstream.Timers;
 import io.althing.web.OwnCertificate;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import io.althing.web.TlsEngines;
 import io.althing.web.Unexpected;
 import io.vertx.core.Future;
@@ -68,7 +68,7 @@ final class GatewayServer extends VerticleBase implements Relay {
         final Gateway gateway;
         final TelemetryPage telemetry;
         final BodyRoom room;
-        private final Rarely rarely = new Rarely(System::nanoTime);
+        private final LogThrottle rarely = new LogThrottle(System::nanoTime);
 
         Shared(GatewaySettings settings, GatewayParts parts, Hosting hosting, Map<String, ModelRoute> routes,
                 Gateway gateway) {
@@ -95,7 +95,7 @@ final class GatewayServer extends VerticleBase implements Relay {
     private final Connections connections;
     private final Timers timers;
     private final FeedbackPage feedback;
-    private final Rarely denials = new Rarely(System::nanoTime);
+    private final LogThrottle denials = new LogThrottle(System::nanoTime);
     private final RequestBody.Limits bodies;
     private Optional<HttpServer> server = Optional.empty();
 

@@ -13,7 +13,7 @@ import io.althing.serving.rest.BusinessValues;
 import io.althing.serving.rest.JsonValues;
 import io.althing.serving.route.ArmKey;
 import io.althing.serving.route.TrafficSplit;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.util.Comparator;
@@ -63,14 +63,14 @@ final class TelemetryPage {
     private final TrafficObserver observer;
     private final LongSupplier nanoClock;
     private final EarlyFeedback feedback;
-    private final Rarely rarely;
+    private final LogThrottle rarely;
     /** When each side was named last. */
     private final Map<ArmKey, Long> arms = new ConcurrentHashMap<>();
 
     TelemetryPage(TrafficObserver observer, FeedbackSink sink, LongSupplier nanoClock) {
         this.observer = observer;
         this.nanoClock = nanoClock;
-        this.rarely = new Rarely(nanoClock);
+        this.rarely = new LogThrottle(nanoClock);
         this.feedback = new EarlyFeedback(sink,
                 model -> arms.keySet().stream().anyMatch(key -> key.model().equals(model)), nanoClock);
     }

@@ -54,7 +54,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
         List<ServingTarget> targets, List<Part> rollouts, List<RollbackVoteView> rollbackVotes,
         Optional<PolicySet> candidate,
         List<RegionPolicy> proposed, Optional<RegionPolicyFile> file, GlobalPolicy global,
-        SortedMap<ModelName, VersionId> back, Optional<Reports> reports, List<SegmentView> segments,
+        SortedMap<ModelName, VersionId> back, Reports reports, List<SegmentView> segments,
         List<RegisteredFiles> files) {
     public RegionView {
         targets = List.copyOf(targets);
@@ -66,13 +66,13 @@ public record RegionView(Region region, String clusterId, long index, long agree
         back = Collections.unmodifiableSortedMap(new TreeMap<>(back));
     }
 
-    /** A view of a cluster that takes no heartbeats. */
+    /** A view without reports, segments and files. */
     public RegionView(Region region, String clusterId, long index, long agreedMillis, long policySet,
             List<ServingTarget> targets, List<Part> rollouts, List<RollbackVoteView> rollbackVotes,
             Optional<PolicySet> candidate, List<RegionPolicy> proposed, Optional<RegionPolicyFile> file,
             GlobalPolicy global, SortedMap<ModelName, VersionId> back) {
         this(region, clusterId, index, agreedMillis, policySet, targets, rollouts, rollbackVotes, candidate, proposed,
-                file, global, back, Optional.empty(), List.of(), List.of());
+                file, global, back, new Reports(Optional.empty(), List.of(), Optional.empty(), new WatchView(List.of(), List.of())), List.of(), List.of());
     }
 
     /** @param sharedCanary the main model's rollout whose canary has files that the segment serves in the region */
@@ -84,7 +84,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
      * @param agents empty if no agent of the region has a name
      */
     public record Reports(Optional<String> heartbeat, List<JournalMark> journals, Optional<RegionAgents> agents,
-            Optional<WatchView> watch) {
+            WatchView watch) {
         public Reports {
             journals = List.copyOf(journals);
         }
@@ -156,9 +156,9 @@ public record RegionView(Region region, String clusterId, long index, long agree
                 candidate, candidate.stream().flatMap(e -> e.files().values().stream())
                         .flatMap(digest -> state.get(Table.PINNED_POLICIES, digest.value()).stream()).toList(),
                 state.get(Table.REGION_POLICIES, region.value()), Policies.global(state, policies.active()),
-                back, Optional.of(new Reports(Silence.heartbeatDue(state, region),
+                back, new Reports(Silence.heartbeatDue(state, region),
                         state.all(Table.REPORTED_JOURNALS, region + "/"),
-                        state.get(Table.AGENTS, region.value()), WatchView.of(state, region, targets))),
+                        state.get(Table.AGENTS, region.value()), WatchView.of(state, region, targets)),
                 segments(state, targets), WantedFiles.of(state, targets, back));
     }
 

@@ -47,13 +47,13 @@ public record WatchView(List<Alarm> alarms, List<Terms> terms) {
         }
     }
 
-    static Optional<WatchView> of(RegistryState state, Region region, List<ServingTarget> targets) {
+    static WatchView of(RegistryState state, Region region, List<ServingTarget> targets) {
         RegionPolicy file = Policies.region(state,
                 state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active(), region);
-        return Optional.of(new WatchView(
+        return new WatchView(
                 state.all(Table.ALARMS, "").stream().filter(alarm -> alarm.region().equals(region)).toList(),
                 targets.stream().map(ServingTarget::model)
                         .map(model -> Terms.of(model, ModelPolicies.of(state, file, model)))
-                        .filter(terms -> !terms.equals(Terms.usual(terms.model()))).toList()));
+                        .filter(terms -> !terms.equals(Terms.usual(terms.model()))).toList());
     }
 }

@@ -6,7 +6,7 @@ import io.althing.registry.values.NodeId;
 import io.althing.rocks.ClosedFiles;
 import io.althing.rocks.PowerLoss;
 import io.althing.store.kv.KeyValueFault;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ public final class Formation {
     private final IdentityFile file;
     private final int rules;
     private final long restored;
-    private final Rarely news = new Rarely(System::nanoTime);
+    private final LogThrottle news = new LogThrottle(System::nanoTime);
 
     /** Asks another node who it is. */
     public interface Ask {

@@ -14,7 +14,7 @@ import io.althing.raft.proto.SnapshotPartResponse;
 import io.althing.raft.proto.Standing;
 import io.althing.raft.snapshot.SnapshotFiles;
 import io.althing.raft.snapshot.SnapshotManifest;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ public final class Handover {
     private final Staging staging;
     /** Lies in the directory from the seal to the end of the hand-over. */
     private final Path begun;
-    private final Rarely news = new Rarely(System::nanoTime);
+    private final LogThrottle news = new LogThrottle(System::nanoTime);
     private Optional<SnapshotMeta> snapshot = Optional.empty();
     /** What this node tells the others until it has the converted state. */
     private volatile Optional<Standing> waiting = Optional.empty();

@@ -1,6 +1,6 @@
 package io.althing.raft.transport;
 
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class Refusals {
     private static final Logger LOG = LoggerFactory.getLogger(Refusals.class);
     private final Map<Kind, Long> counts = new ConcurrentHashMap<>();
-    private final Rarely log;
+    private final LogThrottle log;
 
     /** What was wrong. */
     enum Kind {
@@ -24,7 +24,7 @@ final class Refusals {
     }
 
     Refusals(LongSupplier nanos) {
-        this.log = new Rarely(nanos);
+        this.log = new LogThrottle(nanos);
     }
 
     void refuse(Kind kind, String host, String reason) {

@@ -2,7 +2,7 @@ package io.althing.store.state;
 
 import io.althing.registry.RegistryState;
 import io.althing.registry.RegistryState.Row;
-import io.althing.registry.Sketching;
+import io.althing.registry.RowSummary;
 import io.althing.registry.Table;
 import io.althing.registry.values.Hint;
 import io.althing.store.kv.KeyValue;
@@ -80,12 +80,12 @@ public final class ReadCache {
             }
 
             @Override
-            public <T, S> Stream<S> sketches(Sketching<T, S> sketching, String prefix, Hint hint) {
+            public <T, S> Stream<S> sketches(RowSummary<T, S> sketching, String prefix, Hint hint) {
                 return sketches.sketches(new StoredState(snapshot, rows), index, sketching, prefix, hint);
             }
 
             @Override
-            public boolean keeps(Sketching<?, ?> sketching) {
+            public boolean keeps(RowSummary<?, ?> sketching) {
                 return sketches.keeps(sketching);
             }
 

@@ -1,7 +1,7 @@
 package io.althing.store.state;
 
 import io.althing.registry.RegistryState.Row;
-import io.althing.registry.Sketching;
+import io.althing.registry.RowSummary;
 import io.althing.registry.values.Hint;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -32,9 +32,9 @@ final class SketchCache {
     private static final Comparator<String> AS_STORED = Comparator
             .comparing(key -> key.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
-    private final Map<Sketching<?, ?>, TreeMap<String, Block>> blocks = new HashMap<>();
+    private final Map<RowSummary<?, ?>, TreeMap<String, Block>> blocks = new HashMap<>();
     private final Map<String, Long> changedAt = new HashMap<>();
-    private final Set<Sketching<?, ?>> readWhole = ConcurrentHashMap.newKeySet();
+    private final Set<RowSummary<?, ?>> readWhole = ConcurrentHashMap.newKeySet();
     private long freeBytes;
 
     /**
@@ -66,7 +66,7 @@ final class SketchCache {
     }
 
     /** @param index the state's applied index */
-    <T, S> Stream<S> sketches(StoredState state, long index, Sketching<T, S> sketching, String prefix, Hint hint) {
+    <T, S> Stream<S> sketches(StoredState state, long index, RowSummary<T, S> sketching, String prefix, Hint hint) {
         String end = prefix + END;
         var made = new AtomicInteger();
         if (prefix.isEmpty()) {
@@ -90,11 +90,11 @@ final class SketchCache {
                 .flatMap(span -> span.orElseThrow().sketches());
     }
 
-    synchronized boolean keeps(Sketching<?, ?> sketching) {
+    synchronized boolean keeps(RowSummary<?, ?> sketching) {
         return freeBytes > 0 && readWhole.contains(sketching);
     }
 
-    private synchronized Known known(Sketching<?, ?> sketching, String key, long index) {
+    private synchronized Known known(RowSummary<?, ?> sketching, String key, long index) {
         TreeMap<String, Block> kept = blocks.computeIfAbsent(sketching, first -> new TreeMap<>(AS_STORED));
         Map.Entry<String, Block> block = kept.floorEntry(key);
         return block != null && AS_STORED.compare(key, block.getValue().end()) < 0
@@ -105,7 +105,7 @@ final class SketchCache {
     }
 
     /** A block may grow to twice its size, or each new row would split off a tiny one. */
-    private <T, S> Span<S> block(StoredState state, long index, Sketching<T, S> sketching, String from, String until) {
+    private <T, S> Span<S> block(StoredState state, long index, RowSummary<T, S> sketching, String from, String until) {
         List<String> keys = state.keysBetween(sketching.table(), from, until, 2 * ROWS);
         String end = keys.size() < 2 * ROWS ? until : keys.get(ROWS);
         List<S> sketches = state.between(sketching.table(), from, end, Hint.words("")).map(Row::value)
@@ -116,7 +116,7 @@ final class SketchCache {
         return new Span<>(end, sketches.stream());
     }
 
-    private synchronized void keep(Sketching<?, ?> sketching, String from, Block block) {
+    private synchronized void keep(RowSummary<?, ?> sketching, String from, Block block) {
         Known now = known(sketching, from, block.index());
         if (now.room() && AS_STORED.compare(block.end(), now.end()) <= 0) {
             Objects.requireNonNull(blocks.get(sketching)).put(from, block);

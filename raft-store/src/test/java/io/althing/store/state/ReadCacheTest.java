@@ -3,7 +3,7 @@ package io.althing.store.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.RegistryState;
-import io.althing.registry.Sketching;
+import io.althing.registry.RowSummary;
 import io.althing.registry.Table;
 import io.althing.registry.TagText;
 import io.althing.registry.Town;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A view shows the state at its index, however often the same was read before or after it. */
 class ReadCacheTest {
-    private static final Sketching<Tag, String> VALUES = new Sketching<>(Table.TAGS, Tag::value, String::length);
+    private static final RowSummary<Tag, String> VALUES = new RowSummary<>(Table.TAGS, Tag::value, String::length);
 
     private final Twins town = new Twins();
     private final SplittableRandom random = new SplittableRandom(7);
@@ -84,7 +84,7 @@ class ReadCacheTest {
     void after_a_write_only_its_neighbours_are_sketched_again() {
         IntStream.range(0, 600).forEach(number -> create("m" + number));
         var made = new AtomicInteger();
-        var names = new Sketching<>(Table.MODELS, model -> {
+        var names = new RowSummary<>(Table.MODELS, model -> {
             made.incrementAndGet();
             return model.name().value();
         }, String::length);

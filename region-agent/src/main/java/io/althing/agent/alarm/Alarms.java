@@ -32,15 +32,15 @@ public final class Alarms {
     }
 
     /**
-     * Judges what is due, and returns the unsigned reports that the registry lacks; none while it takes no alarms.
+     * Judges what is due, and returns the unsigned reports that the registry lacks.
      *
      * @param now milliseconds since the epoch
      */
     public List<ReportAlarm> check(RegionView view, long now) {
-        Optional<WatchView> told = view.reports().flatMap(RegionView.Reports::watch);
-        Map<ModelName, List<Alarm>> known = told.stream().flatMap(watch -> watch.alarms().stream())
+        WatchView told = view.reports().watch();
+        Map<ModelName, List<Alarm>> known = told.alarms().stream()
                 .collect(Collectors.groupingBy(Alarm::model));
-        Map<ModelName, WatchView.Terms> terms = told.stream().flatMap(watch -> watch.terms().stream())
+        Map<ModelName, WatchView.Terms> terms = told.terms().stream()
                 .collect(Collectors.toMap(WatchView.Terms::model, each -> each));
         List<ServingTarget> served = view.targets().stream()
                 .filter(target -> Alarm.watched(target.stable(), target.canary()).isPresent()).toList();
@@ -55,7 +55,7 @@ public final class Alarms {
                     terms.getOrDefault(model, WatchView.Terms.usual(model)), known.getOrDefault(model, List.of()),
                     now));
         }
-        return told.isPresent() ? news : List.of();
+        return news;
     }
 
     /** Stores what has changed, as before a stop. */

@@ -8,19 +8,19 @@ import java.util.Optional;
 
 /** Notices that the canary leaves many of its users unanswered. */
 final class CanaryOverload implements Detector {
-    private Room room = Room.UNKNOWN;
+    private OverloadCounts room = OverloadCounts.UNKNOWN;
     /** Like {@link #room}, for the canary's failures that do not count. Its answers do, so it looks better than it is. */
-    private Room excused = Room.UNKNOWN;
+    private OverloadCounts excused = OverloadCounts.UNKNOWN;
     /** {@link #room} without those failures. */
-    private Room busy = Room.UNKNOWN;
+    private OverloadCounts busy = OverloadCounts.UNKNOWN;
 
     @Override
     public void check(Seen seen) {
         Optional<Visits> visits = Optional.of(seen.visits()).filter(_ -> seen.placed());
-        room = visits.map(room::plus).orElse(Room.UNKNOWN);
+        room = visits.map(room::plus).orElse(OverloadCounts.UNKNOWN);
         excused = visits.map(Visits::canary).map(canary -> excused.plus(new Visits(Visits.Count.NONE,
-                new Visits.Count(canary.arrivals(), canary.excused())))).orElse(Room.UNKNOWN);
-        busy = visits.map(busy::plusBusy).orElse(Room.UNKNOWN);
+                new Visits.Count(canary.arrivals(), canary.excused())))).orElse(OverloadCounts.UNKNOWN);
+        busy = visits.map(busy::plusBusy).orElse(OverloadCounts.UNKNOWN);
     }
 
     @Override
@@ -31,7 +31,7 @@ final class CanaryOverload implements Detector {
                     + " users while the stable version was overloaded or failed, too;"
                     + " errors cannot be compared until the stable version has room");
         }
-        Room overload = excused.many() ? busy : room;
+        OverloadCounts overload = excused.many() ? busy : room;
         overload.lacking().ifPresent(why -> found.put(Blocker.OVERLOAD, why));
         overload.lacking().filter(_ -> overload.above(0.1)).ifPresent(why -> found.put(Blocker.BAD_OVERLOAD, why));
         overload.lacking().filter(_ -> overload.above(0.5)).ifPresent(why -> found.put(Blocker.SWAMPED, why));

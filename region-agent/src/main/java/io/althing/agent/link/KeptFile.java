@@ -2,7 +2,7 @@ package io.althing.agent.link;
 
 import io.althing.codec.RecordJson;
 import io.althing.files.DurableFiles;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class KeptFile<T> implements AutoCloseable {
     private final Path file;
     private final Class<T> type;
     private final RecordJson json;
-    private final Rarely warnings = new Rarely(System::nanoTime);
+    private final LogThrottle warnings = new LogThrottle(System::nanoTime);
     /** Holds the newest value while it is not written. */
     private final BlockingQueue<T> due = new LinkedBlockingQueue<>(1);
     private final Thread writer;

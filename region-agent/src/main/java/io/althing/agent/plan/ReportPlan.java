@@ -22,7 +22,7 @@ final class ReportPlan {
     private ReportPlan() {}
 
     static List<AgentAction> actions(AgentPlan.Situation now) {
-        return now.each(now.view().reports().stream().toList(), reports -> "reports to the registry", reports -> {
+        return now.each(List.of(now.view().reports()), reports -> "reports to the registry", reports -> {
             var actions = new ArrayList<AgentAction>();
             reports.heartbeat().ifPresent(name -> actions.addAll(now.tell(Ids.request("heartbeat", name), "heartbeat",
                     new Command.SendHeartbeat(now.view().region()))));
@@ -42,7 +42,7 @@ final class ReportPlan {
 
     /** The sequence up to which the log has this journal's rollbacks. */
     static long reported(AgentPlan.Situation now) {
-        return now.view().reports().map(reports -> now.local().outbox().reported(reports.journals())).orElse(0L);
+        return now.local().outbox().reported(now.view().reports().journals());
     }
 
     /** Whether the other regions may be taking the version back at this moment: the report would delay their votes and confirmations. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * An agent among the others of its region.
  *
- * @param name empty if it acts alone: it has no name, or the cluster knows no leases yet
+ * @param name empty if it acts alone
  */
 public record Team(Optional<String> name, String journal, RegionAgents agents) {
     /** What an agent may do. */
@@ -23,8 +23,8 @@ public record Team(Optional<String> name, String journal, RegionAgents agents) {
 
     /** As the view has it. */
     public static Team of(RegionView view, Optional<String> name, String journal) {
-        return new Team(name.filter(given -> view.reports().isPresent()), journal,
-                view.reports().flatMap(RegionView.Reports::agents).orElseGet(() -> RegionAgents.none(view.region())));
+        return new Team(name, journal,
+                view.reports().agents().orElseGet(() -> RegionAgents.none(view.region())));
     }
 
     public Role role() {

@@ -10,7 +10,7 @@ import io.althing.telemetry.count.ArmWindows;
 import io.althing.telemetry.count.LabelCounts;
 import io.althing.telemetry.meter.TrafficMeters;
 import io.althing.telemetry.prometheus.PrometheusClient.Question;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -61,7 +61,7 @@ public final class PrometheusSource {
     private final Duration delay;
     private final Standstill standstill;
     private final SplitScrapes split = new SplitScrapes(LATEST);
-    private final Rarely rarely = new Rarely(System::nanoTime);
+    private final LogThrottle rarely = new LogThrottle(System::nanoTime);
     private final Random chance = new Random(1);
     private final Map<Object, Reading> last = new ConcurrentHashMap<>();
     private final Map<ModelName, Candidates> candidates = new ConcurrentHashMap<>();

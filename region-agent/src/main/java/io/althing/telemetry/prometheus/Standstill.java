@@ -3,7 +3,7 @@ package io.althing.telemetry.prometheus;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.registry.values.RolloutId;
 import io.althing.telemetry.prometheus.PrometheusClient.Question;
-import io.althing.web.Rarely;
+import io.althing.web.LogThrottle;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class Standstill {
     private final Optional<String> times;
     private final UnaryOperator<String> own;
     private final long longest;
-    private final Rarely rarely = new Rarely(System::nanoTime);
+    private final LogThrottle rarely = new LogThrottle(System::nanoTime);
     private final Map<RolloutId, State> states = new ConcurrentHashMap<>();
 
     /** @param behind whether the last sample that was seen was old; it outlasts the time in which the server has dropped the series */

@@ -2,6 +2,7 @@ package io.althing.agent.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.time.Poll;
 import io.althing.agent.FakeLink;
 import io.althing.agent.StubNode;
 import io.althing.agent.World;
@@ -92,9 +93,7 @@ class FailoverTest {
     }
 
     private static void until(BooleanSupplier holds) throws InterruptedException {
-        while (!holds.getAsBoolean()) {
-            Thread.sleep(20);
-        }
+        Poll.every(Duration.ofMillis(20)).until(holds::getAsBoolean);
     }
 
     @Test

@@ -10,24 +10,24 @@ import java.util.Optional;
  *
  * @param run users of the canary since the last check in which it turned one away
  */
-record Room(Visits.Count stable, Visits.Count canary, long run) {
-    static final Room UNKNOWN = new Room(Visits.Count.NONE, Visits.Count.NONE, 0);
+record OverloadCounts(Visits.Count stable, Visits.Count canary, long run) {
+    static final OverloadCounts UNKNOWN = new OverloadCounts(Visits.Count.NONE, Visits.Count.NONE, 0);
 
     private static final double MOST = 0.01;
     private static final int FEW = 10;
     /** So many users would have been turned away in a run that shows a change. */
     private static final int EXPECTED = 3;
 
-    Room plus(Visits check) {
+    OverloadCounts plus(Visits check) {
         long longer = check.canary().unanswered() > 0 ? 0 : run + check.canary().arrivals();
         boolean fades = canary.unanswered() == 0 || canary.arrivals() >= FEW / MOST
                 || longer * share(canary) >= EXPECTED;
-        return new Room((fades ? half(stable) : stable).plus(check.stable()),
+        return new OverloadCounts((fades ? half(stable) : stable).plus(check.stable()),
                 (fades ? half(canary) : canary).plus(check.canary()), longer);
     }
 
     /** Like {@link #plus}, without the canary's failures that do not count. */
-    Room plusBusy(Visits check) {
+    OverloadCounts plusBusy(Visits check) {
         return plus(new Visits(check.stable(), new Visits.Count(check.canary().arrivals(),
                 Math.max(0, check.canary().unanswered() - check.canary().excused()))));
     }

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class LullTest {
-    private final Lull lull = new Lull(0);
+class IdleRegionCheckTest {
+    private final IdleRegionCheck lull = new IdleRegionCheck(0);
 
     private Optional<String> report(int second, String serving) {
         return lull.look(WholeAnswers.of(RegionStatus.class, """

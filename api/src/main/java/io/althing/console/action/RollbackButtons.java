@@ -30,10 +30,10 @@ import java.util.stream.Stream;
  * @param bases  of the micro-versions that are stable somewhere
  * @param onStop what else a stop would end now
  */
-public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments,
+public record RollbackButtons(boolean allowed, List<Region> regions, Optional<ModelName> main, boolean segments,
         List<VersionId> served,
         Map<Optional<VersionId>, Effect> effects, List<VersionId> bases, Effect onStop) {
-    public Recall {
+    public RollbackButtons {
         regions = List.copyOf(regions);
         served = List.copyOf(served);
         effects = Map.copyOf(effects);
@@ -53,7 +53,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
         return served.stream().map(VersionId::value).collect(Collectors.joining(", "));
     }
 
-    public static Recall of(RegistryState state, ModelName model, PageLayout layout) {
+    public static RollbackButtons of(RegistryState state, ModelName model, PageLayout layout) {
         Optional<Actor.Limits> limits = layout.actor().limits();
         List<Region> named = limits.map(Actor.Limits::regions).orElse(List.of());
         // a token outlives a region, and a rollback that names a removed one is refused
@@ -77,7 +77,7 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
                 .flatMap(version -> state.get(Table.VERSIONS, Table.key(model, version))
                         .flatMap(row -> row.lineage().base()).stream())
                 .toList();
-        return new Recall(
+        return new RollbackButtons(
                 layout.has(Actor.Role.OPERATOR)
                         && limits.stream()
                                 .allMatch(own -> own.include(model) && own.include(Segment.mainModel(state, model)))
@@ -106,17 +106,17 @@ public record Recall(boolean allowed, List<Region> regions, Optional<ModelName> 
     }
 
     /** A copy for one region, which knows no effects of rollbacks yet. */
-    Recall only(Preview preview, ModelName model, Region region) {
-        return new Recall(allowed, List.of(region), main, segments, served, Map.of(), bases,
+    RollbackButtons only(Preview preview, ModelName model, Region region) {
+        return new RollbackButtons(allowed, List.of(region), main, segments, served, Map.of(), bases,
                 preview.stop(model, List.of(region)));
     }
 
     /** A copy that also knows what a rollback of this version would do, if no region serves it. */
-    public Recall with(Preview preview, ModelName model, VersionId version) {
+    public RollbackButtons with(Preview preview, ModelName model, VersionId version) {
         Map<Optional<VersionId>, Effect> more = new HashMap<>(effects);
         more.computeIfAbsent(Optional.of(version),
                 named -> preview.rollback(model, named, regions).and(preview.wayBack(model, served, version, regions)));
-        return new Recall(allowed, regions, main, segments, served, more, bases, onStop);
+        return new RollbackButtons(allowed, regions, main, segments, served, more, bases, onStop);
     }
 
     /** What a rollback of the newest version is asked for with. */

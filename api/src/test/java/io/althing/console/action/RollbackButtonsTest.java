@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class RecallTest {
+class RollbackButtonsTest {
     private static final PageLayout FRAME = new PageLayout("Model", "models", Town.AP, Town.OPERATOR, Optional.empty(),
             true, List.of());
 
     private static String dialog(Town town, VersionId version) {
-        return Recall.of(town.state(), Town.DIGITS, FRAME).words(version);
+        return RollbackButtons.of(town.state(), Town.DIGITS, FRAME).words(version);
     }
 
     @Test

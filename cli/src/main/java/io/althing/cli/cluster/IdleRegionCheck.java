@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Tells from agents' reports whether a region's users have left. One report does not: an agent that has just started has counted nobody. */
-final class Lull {
+final class IdleRegionCheck {
     private static final Duration ENOUGH = Duration.ofSeconds(30);
 
     private final double atMost;
@@ -24,7 +24,7 @@ final class Lull {
     private boolean lasts;
 
     /** @param atMost requests a second that may be left */
-    Lull(double atMost) {
+    IdleRegionCheck(double atMost) {
         this.atMost = atMost;
     }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
  * Lets a few requests at a time do work that takes a thread and much memory; the others wait with neither. Of the callers who wait, the one with the
  * fewest turns is next. Any thread.
  */
-final class Turns {
+final class FairQueue {
     static final int AT_ONCE = 9;
     private static final int FOR_EACH = 3;
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Tells whether a transfer that broke is worth another try. One thread. */
-public final class Headway {
+public final class TransferProgress {
     private static final Duration STANDSTILL = Duration.ofSeconds(30);
 
     private long most;

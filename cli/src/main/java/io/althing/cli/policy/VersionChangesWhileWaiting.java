@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What became of a file's version while the file waited for its rollout. */
-final class Meanwhile {
+final class VersionChangesWhileWaiting {
     private static final Set<State> UNDONE = Set.of(State.ABORTED, State.ROLLING_BACK, State.ROLLED_BACK,
             State.RECOVERED, State.ESCALATED);
 
@@ -31,12 +31,12 @@ final class Meanwhile {
     /** @param region that has gone back from the version; empty if the rollout itself failed */
     private record Setback(RolloutId rollout, boolean over, Optional<Region> region) {}
 
-    Meanwhile(Instant came) {
+    VersionChangesWhileWaiting(Instant came) {
         this.came = came;
     }
 
     /** The file is tried once more. */
-    Meanwhile again() {
+    VersionChangesWhileWaiting again() {
         retried = true;
         return this;
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Lets the same thing be said once a minute, so that callers cannot fill the log. Any thread. */
-public final class Rarely {
+public final class LogThrottle {
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int MOST_REMEMBERED = 1000;
 
@@ -14,7 +14,7 @@ public final class Rarely {
     private final LongSupplier nanos;
 
     /** @param nanos monotonic time */
-    public Rarely(LongSupplier nanos) {
+    public LogThrottle(LongSupplier nanos) {
         this.nanos = nanos;
     }
 

@@ -9,4 +9,4 @@ import java.util.function.ToIntFunction;
  *
  * @param bytes about how much memory a sketch takes
  */
-public record Sketching<T, S>(Table<T> table, Function<T, S> of, ToIntFunction<S> bytes) {}
+public record RowSummary<T, S>(Table<T> table, Function<T, S> of, ToIntFunction<S> bytes) {}
