@@ -355,15 +355,15 @@ class Client:
             outage, asked = None, time.monotonic()
             try:
                 rollout = self.rollout(rollout)
-                shown = _watch.lines(rollout, unconfirmed, time.monotonic(), functools.partial(_watch.loads, self._api, rollout))
-                told = _watch.tell(progress, shown, told)
+                lines = _watch.lines(rollout, unconfirmed, time.monotonic(), functools.partial(_watch.loads, self._api, rollout))
+                shown, told = [line.text for line in lines], _watch.tell(progress, lines, told)
                 behind: list[str] = []
                 if _watch.has_succeeded(self._api, rollout, until_monitored, behind.append):
                     return rollout
                 answered = time.monotonic()
                 if behind and confirm_by == math.inf:
                     confirm_by = answered + _CONFIRMATION_SECONDS
-                    _watch.tell(progress, [f"waiting up to {_CONFIRMATION_SECONDS} s for the confirmation of {behind[0]}"], [])
+                    _watch.tell(progress, _watch.note(f"waiting up to {_CONFIRMATION_SECONDS} s for the confirmation of {behind[0]}"), [])
                 if behind and answered >= confirm_by:
                     raise RolloutFailed(f"the rollout succeeded, but its version is not confirmed by {behind[0]}; see `althing region list`", rollout)
             except Unavailable as error:
@@ -372,7 +372,7 @@ class Client:
                     raise
                 limited = self._api.limited_at >= asked > self._api.no_quorum_at
                 confirm_by = confirm_by if limited else math.inf
-                told = _watch.tell(progress, [_watch.LIMITED if limited else _watch.NO_QUORUM], told)
+                told = _watch.tell(progress, _watch.note(_watch.LIMITED if limited else _watch.NO_QUORUM), told)
             if timeout is not None and time.monotonic() - start >= timeout:
                 raise _watch.timed_out(rollout, "\n".join(shown), timeout, outage) from outage
             _pause(start)

@@ -1,6 +1,7 @@
 """The cluster's answers. `raw` holds an answer as the HTTP API gave it."""
 
 import re
+from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -82,10 +83,14 @@ class Rollout:
     raw: Json = field(repr=False)
 
     def __str__(self) -> str:
-        head = f"rollout {self.id}: {self.model} {self.version}: {self.state}" + (f" ({self.why})" if self.why else "")
-        state = "the rollout is " + self.state.replace("-", " ")
-        lines = [head, *(f"  {region}: {part}".replace(f"{state}: {self.why}", state) for region, part in self.regions.items())]
-        return "\n".join(map(printable, lines))
+        return "\n".join(told(self, lambda rule: rule == "not-running"))
+
+
+def told(rollout: Rollout, brief: Callable[[str], bool]) -> list[str]:
+    """A line for the rollout and one for each region. `brief` says by a wait's rule whether its brief form stands there."""
+    head = f"rollout {rollout.id}: {rollout.model} {rollout.version}: {rollout.state}" + (f" ({rollout.why})" if rollout.why else "")
+    parts = (f"  {part['region']}: {_part(part, rollout.raw, brief)}" for part in rollout.raw.get("parts", []))
+    return [printable(line) for line in (head, *parts)]
 
 
 def printable(line: str) -> str:
@@ -99,9 +104,9 @@ def rollout_of(raw: Json) -> Rollout:
     return Rollout(head["id"], head["model"], head["version"], head["state"], head["why"], regions, raw)
 
 
-def _part(part: Json, whole: Json) -> RegionPart:
+def _part(part: Json, whole: Json, brief: Callable[[str], bool] = lambda _: False) -> RegionPart:
     wait = whole["waits"].get(part["region"], {})
-    why = wait.get("detail", "")
+    why = wait["brief"] if "brief" in wait and brief(wait["rule"]) else wait.get("detail", "")
     if part["phase"] == "rolled-back":
         why = f"{why}; {part['why']}" if wait.get("rule") == "unconfirmed" else part["why"]
     elif part["phase"] == "promoted" and wait.get("rule") not in ("unconfirmed", "open-rollback-vote"):

@@ -1,31 +1,47 @@
 """Tells how a rollout goes and what the registry says of its end, as `althing rollout watch` does, but waits for no recovery of users."""
 
-import re
 from collections.abc import Callable
+from dataclasses import replace
+from typing import NamedTuple
 
 from ._api import Api
 from ._errors import RolloutFailed, TimedOut
-from ._records import Json, Rollout
+from ._records import Json, Rollout, printable, told
 
 LIMITED = "a rate limit or an overload refuses the reads now; still watching"
 NO_QUORUM = "no region answers with a quorum now; still watching"
 _ALL_USERS = 10_000
 _LASTING_SECONDS = 15
-_LEAVING = re.compile(r"; if its agent stays away, ((go on without|end the rollout) .*(?=\)$)|that delays .*? --reason TEXT)")
 
 
-def lines(rollout: Rollout, first_seen: dict[str, float], now: float, loads: Callable[[str], bool] = lambda _: False) -> list[str]:
+class Line(NamedTuple):
+    """A line is news if its `gist` is. That has no countdown."""
+
+    text: str
+    gist: str
+
+
+def lines(rollout: Rollout, first_seen: dict[str, float], now: float, loads: Callable[[str], bool] = lambda _: False) -> list[Line]:
     """Only a wait for a confirmation that lasts advises taking the region out, unless that `loads` the version. Updates `first_seen`."""
-    whole = [(line.partition(" (")[0], line) for line in str(rollout).split("\n")]
-    since = {step: first_seen.get(step, now) for step, line in whole if _LEAVING.search(line)}
+    waits = rollout.raw.get("waits", {})
+    steps = {
+        region: printable(f"  {region}: {replace(part, why='')}")
+        for region, part in rollout.regions.items()
+        if part.why and waits.get(region, {}).get("rule") == "unconfirmed" and "brief" in waits[region]
+    }
+    since = {step: first_seen.get(step, now) for step in steps.values()}
     first_seen.clear()
     first_seen.update(since)
     shown = []
-    for region, (step, line) in zip(["", *rollout.regions], whole):
-        if now - since.get(step, now) < _LASTING_SECONDS:
-            shown.append(_LEAVING.sub("", line))
+    for region, whole, brief in zip(["", *rollout.regions], str(rollout).split("\n"), told(rollout, lambda _: True), strict=True):
+        if region not in steps:
+            shown.append(Line(whole, brief))
+        elif now - since[steps[region]] < _LASTING_SECONDS:
+            shown.append(Line(brief, brief))
+        elif loads(region):
+            shown.append(Line(f"{steps[region]} (loading {rollout.version})", f"{region} loads"))
         else:
-            shown.append(f"{step} (loading {rollout.version})" if loads(region) else line)
+            shown.append(Line(whole, f"{brief} lasts"))
     return shown
 
 
@@ -35,13 +51,16 @@ def loads(api: Api, rollout: Rollout, region: str) -> bool:
     return any((each["model"], each["version"]) == (rollout.model, rollout.version) for agent in agents for each in agent.get("loading", []))
 
 
-def tell(progress: Callable[[str], object] | None, lines: list[str], told: list[str]) -> list[str]:
-    """Returns what to pass as `told` the next time. A wait that only counts down is no news."""
-    gists = [re.sub(r"\(.*", lambda why: re.sub(r"(\d{4}-\S+Z|\d+ approval|[a-z][a-z-]*\d\w*)|\d+", r"\1", why.group()), line) for line in lines]
-    for line, gist in zip(lines, gists):
-        if progress and gist not in told:
-            progress(line)
-    return gists
+def tell(progress: Callable[[str], object] | None, lines: list[Line], known: list[str]) -> list[str]:
+    """Returns what to pass as `known` the next time."""
+    for line in lines:
+        if progress and line.gist not in known:
+            progress(line.text)
+    return [line.gist for line in lines]
+
+
+def note(text: str) -> list[Line]:
+    return [Line(text, text)]
 
 
 def timed_out(rollout: Rollout | str, shown: str, seconds: float, outage: Exception | None) -> Exception:
@@ -61,7 +80,7 @@ def has_succeeded(api: Api, rollout: Rollout, until_monitored: bool, behind: Cal
     """False while it goes on; raises `RolloutFailed` if it has ended otherwise. `behind` is told who has yet to confirm a success."""
     outcome, awaiting = rollout.raw["outcome"], rollout.raw.get("awaiting", {})
     if outcome == "failed" and awaiting.get("kind") != "rollback":
-        shown = "\n".join(lines(rollout, {}, 0))
+        shown = "\n".join(line.text for line in lines(rollout, {}, 0))
         raise RolloutFailed(f"{shown}\n`althing rollout postmortem {rollout.id}` shows why it failed", rollout)
     if outcome != "succeeded":
         if rollout.state == "monitoring" and awaiting.get("kind") == "confirmation":

@@ -145,6 +145,9 @@ class Unconfirming(BaseHTTPRequestHandler):
     do_GET = do_POST
 
 
+UNCONFIRMED = {"rule": "unconfirmed", "brief": "us has not confirmed yet"}
+
+
 class Frozen(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
@@ -432,10 +435,19 @@ class ClientTest(unittest.TestCase):
     def test_the_reason_of_a_pause_is_told_once(self):
         head = {"id": "R", "model": "pay", "version": "v2", "state": "paused", "why": "few users"}
         part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
-        waits = {"us": {"detail": "the rollout is paused: few users. An abort undoes it"}}
+        waits = {"us": {"rule": "not-running", "detail": "the rollout is paused: few users. An abort undoes it", "brief": "the rollout is paused. An abort undoes it"}}
         told = str(_records.rollout_of({"rollout": head, "parts": [part], "waits": waits}))
         self.assertEqual(1, told.count("few users"))
         self.assertIn("the rollout is paused. An abort undoes it", told)
+
+    def test_a_countdown_is_no_news(self):
+        head = {"id": "R", "model": "pay", "version": "v2", "state": "running", "why": ""}
+        part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
+        told, known = [], []
+        for left in (9, 8):
+            waits = {"us": {"rule": "pause", "detail": f"pauses {left} s more", "brief": "pauses"}}
+            known = _watch.tell(told.append, _watch.lines(_records.rollout_of({"rollout": head, "parts": [part], "waits": waits}), {}, 0), known)
+        self.assertEqual(["  us: canary at 5 % (pauses 9 s more)"], told[1:])
 
     def test_a_region_that_has_not_confirmed_its_rollback_says_so(self):
         part = {"region": "us", "phase": "rolled-back", "why": "harm", "weightBasisPoints": 0}
@@ -446,22 +458,22 @@ class ClientTest(unittest.TestCase):
         head = {"id": "R", "model": "pay", "version": "v2", "state": "running", "why": ""}
         part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
         detail = "us has not confirmed yet; if its agent stays away, go on without us: althing rollback pay v2"
-        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
+        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {**UNCONFIRMED, "detail": detail}}})
         seen = {}
-        told = [_watch.lines(rollout, seen, second)[-1] for second in (0, 14, 15)]
+        told = [_watch.lines(rollout, seen, second)[-1].text for second in (0, 14, 15)]
         self.assertEqual(["  us: canary at 5 % (us has not confirmed yet)"] * 2 + [f"  us: canary at 5 % ({detail})"], told)
-        self.assertEqual("  us: canary at 5 % (loading v2)", _watch.lines(rollout, seen, 15, lambda region: region == "us")[-1])
+        self.assertEqual("  us: canary at 5 % (loading v2)", _watch.lines(rollout, seen, 15, lambda region: region == "us")[-1].text)
 
         part.update(phase="rolled-back", why="harm")
         detail = "us has not confirmed yet; if its agent stays away, that delays the end: althing region absent us --reason TEXT"
-        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
-        self.assertEqual("  us: rolled-back (us has not confirmed yet; harm)", _watch.lines(rollout, seen, 16)[-1])
+        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {**UNCONFIRMED, "detail": detail}}})
+        self.assertEqual("  us: rolled-back (us has not confirmed yet; harm)", _watch.lines(rollout, seen, 16)[-1].text)
 
     def test_a_timeout_in_a_short_wait_for_a_confirmation_advises_nothing(self):
         head = {"id": "R", "model": "pay", "version": "v2", "state": "running", "why": ""}
         part = {"region": "us", "phase": "canary", "why": "", "weightBasisPoints": 500}
         detail = "us has not confirmed yet; if its agent stays away, go on without us: althing rollback pay v2"
-        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}})
+        rollout = _records.rollout_of({"rollout": head, "parts": [part], "waits": {"us": {**UNCONFIRMED, "detail": detail}}})
         rollout.raw["outcome"] = "pending"
         self.client.rollout = lambda _: rollout
         with self.assertRaises(althing.TimedOut) as raised:
@@ -472,7 +484,7 @@ class ClientTest(unittest.TestCase):
         head = {"id": "R", "model": "pay", "version": "v2", "state": "monitoring", "why": ""}
         part = {"region": "us", "phase": "rolled-back", "why": "harm", "weightBasisPoints": 0}
         detail = "us has not confirmed yet; if its agent stays away, that delays the end: althing region absent us --reason TEXT"
-        whole = {"rollout": head, "parts": [part], "waits": {"us": {"rule": "unconfirmed", "detail": detail}}, "outcome": "failed"}
+        whole = {"rollout": head, "parts": [part], "waits": {"us": {**UNCONFIRMED, "detail": detail}}, "outcome": "failed"}
         self.client.rollout = lambda _: _records.rollout_of(whole)
         self.assertRaisesRegex(althing.RolloutFailed, "not confirmed yet; harm", self.client.watch, "R", progress=None)
 

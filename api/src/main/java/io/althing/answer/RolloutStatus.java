@@ -23,10 +23,16 @@ public record RolloutStatus(Rollout rollout, List<RegionRollout> parts, SortedMa
         Optional<List<Region>> mirrors, Optional<List<Region>> bandits, @Inline RolloutOutcome result) {
     /**
      * @param rule a stable word for programs
+     * @param brief the detail without a countdown, the rollout's reason, or advice against a region that has yet to confirm; empty if it has none
      * @param frozen whether a freeze holds the region up, whatever the rule
      * @param cautions the sentences of the detail to read before answering a pause
      */
-    public record Wait(String rule, String detail, boolean frozen, List<String> cautions) {}
+    public record Wait(String rule, String detail, Optional<String> brief, boolean frozen, List<String> cautions) {
+        /** Changes only when there is news. */
+        public String briefly() {
+            return brief.orElse(detail);
+        }
+    }
 
     public State state() {
         return rollout.state();

@@ -19,11 +19,7 @@ public final class WaitSentences {
             case Wait.NotInRollout w -> "no rollout " + w.rollout() + " in " + w.region();
             case Wait.Approval w -> approval(w);
             case Wait.OpenVote w -> "rollback vote " + w.vote() + " is open for " + seconds(w.millisLeft()) + "; "
-                    + (!w.silent().isEmpty()
-                            ? "no vote yet from " + Sentences.names(w.silent())
-                            : w.mayVeto().isEmpty()
-                                    ? "no side has enough votes yet"
-                                    : Sentences.names(w.mayVeto()) + " may still veto");
+                    + lacking(w);
             case Wait.NotRunning w -> "the rollout is " + w.state() + ": " + Sentences.of(w.cause()) + remedy(w);
             case Wait.Finished w -> w.region() + " is " + w.phase();
             case Wait.OnHold w -> w.region() + " is paused or absent";
@@ -133,6 +129,27 @@ public final class WaitSentences {
 
     private static Stream<String> approvals(int count, String by) {
         return count == 0 ? Stream.empty() : Stream.of(count + (count == 1 ? " approval by " : " approvals by ") + by);
+    }
+
+    /** The same without a countdown, the rollout's reason, or the advice to go on without an agent that has yet to confirm. */
+    public static String brief(Wait wait) {
+        return switch (wait) {
+            case Wait.Approval w -> approval(new Wait.Approval(w.rollout(), w.admins(), w.approvers(), w.requesters(), Optional.empty()));
+            case Wait.OpenVote w -> "rollback vote " + w.vote() + " is open; " + lacking(w);
+            case Wait.NotRunning w -> "the rollout is " + w.state() + remedy(w);
+            case Wait.UnconfirmedStep w when w.exit().isPresent() -> unconfirmed(w.at());
+            case Wait.Bake w -> w.region() + " waits for " + w.other() + " to bake";
+            case Wait.Pause w -> of(w.at()) + " pauses";
+            case Wait.HeardAgain w -> w.region() + " may still report what happened while it was silent";
+            default -> of(wait);
+        };
+    }
+
+    private static String lacking(Wait.OpenVote vote) {
+        if (!vote.silent().isEmpty()) {
+            return "no vote yet from " + Sentences.names(vote.silent());
+        }
+        return vote.mayVeto().isEmpty() ? "no side has enough votes yet" : Sentences.names(vote.mayVeto()) + " may still veto";
     }
 
     private static String remedy(Wait.NotRunning wait) {

@@ -40,9 +40,10 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
      *
      * @param share of the users, in basis points; 0 at a step that gives none or no fixed one
      * @param waits what the next step waits for, or why the region is where it is
-    * @param patience the policy's maxDuration in milliseconds, while the region waits for evidence on its canary
+     * @param paused whether it waits for the end of the rollout's pause
+     * @param patience the policy's maxDuration in milliseconds, while the region waits for evidence on its canary
     */
-    public record Part(Region region, String phase, int share, List<Step> steps, String waits, OptionalLong patience) {
+    public record Part(Region region, String phase, int share, List<Step> steps, String waits, boolean paused, OptionalLong patience) {
         public Part {
             steps = List.copyOf(steps);
         }
@@ -64,12 +65,9 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
 
     /** What the region waits for. The reason of a pause is long, and the same for all regions. */
     public String waits(Part part) {
-        int pause = rollout.state() == Rollout.State.PAUSED
-                ? part.waits().indexOf(new Wait.NotRunning(rollout.id(), rollout.state(), rollout.cause()).detail())
-                : -1;
-        return parts.stream().filter(other -> pause >= 0 && other.waits().endsWith(part.waits().substring(pause)))
-                .findFirst().filter(first -> !first.equals(part))
-                .map(first -> part.waits().substring(0, pause) + "paused, like " + first.region()).orElse(part.waits());
+        return parts.stream().filter(other -> part.paused() && other.paused() && other.waits().equals(part.waits()))
+                .findFirst().filter(first -> !first.equals(part)).map(first -> "paused, like " + first.region())
+                .orElse(part.waits());
     }
 
     private static Part part(RegistryState state, Rollout rollout, RegionRollout part, Clock now) {
@@ -88,6 +86,7 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                 fixed ? part.weightBasisPoints() : 0,
                 steps(policy, part, Difference.previous(state, rollout, part), rollout.version()),
                 quarantine(state, rollout, part) + waits,
+                rollout.state() == Rollout.State.PAUSED && (part.open() || part.phase() == RegionRollout.Phase.MONITORING),
                 part.phase() == RegionRollout.Phase.CANARY
                         && (part.passed() < part.step() || StepGates.next(state, rollout.id(), part.region(), now)
                                 .filter(wait -> wait.rule().equals("promote-evidence")).isPresent())

@@ -24,7 +24,7 @@ final class LongWaits {
     private static final Set<String> ANNOUNCED = Set.of("finished-here", "not-running", "approval");
     /** Most other waits end sooner, and are not worth a line then. */
     private static final Duration LASTING = Duration.ofSeconds(15);
-    private static final Pattern COUNTDOWN = Pattern.compile("[0-9]+ (s|min|h)\\b");
+    
 
     private final LongSupplier nanoClock;
     private Set<String> told = Set.of();
@@ -49,7 +49,7 @@ final class LongWaits {
         whole.waits().forEach((region, wait) -> {
             String rule = wait.rule();
             String detail = wait.detail();
-            String key = region + " " + steps.get(region) + " " + COUNTDOWN.matcher(detail).replaceAll("");
+            String key = region + " " + steps.get(region) + " " + wait.briefly();
             all.put(key, firstSeen.getOrDefault(key, now));
             if (!ANNOUNCED.contains(rule) && (RULES.contains(rule) || wait.frozen()
                     || now - all.get(key) >= LASTING.toNanos())) {

@@ -120,9 +120,7 @@ public final class Views {
             // the line above the table has the rollout's reason
             case WAITING, CANARY,
                     MONITORING ->
-                wait.map(its -> its.rule().equals("not-running") && !whole.rollout().why().isEmpty()
-                        ? its.detail().replace(": " + whole.rollout().why(), "")
-                        : its.detail()).orElse("");
+                wait.map(its -> its.rule().equals("not-running") ? its.briefly() : its.detail()).orElse("");
         };
     }
 

@@ -27,6 +27,9 @@ class LongWaitsTest {
         whole.putObject("rollout").put("version", "v2");
         whole.putArray("parts").addObject().put("region", "eu").put("step", step);
         ObjectNode wait = whole.putObject("waits").putObject("eu").put("rule", rule).put("detail", detail);
+        if (detail.endsWith(" s more")) {
+            wait.put("brief", "waits");
+        }
         Stream.of(cautions).forEach(wait.putArray("cautions")::add);
         return waits.begun(WholeAnswers.of(RolloutStatus.class, whole.toString()), Optional.of(shownState),
                 _ -> loading);

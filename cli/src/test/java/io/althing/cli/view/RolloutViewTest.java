@@ -30,7 +30,8 @@ class RolloutViewTest {
                 """
                         {"rollout": {"id": "R", "model": "digits", "version": "v2", "state": "paused", "why": "too few users"},
                          "parts": [{"region": "eu-west", "phase": "canary"}],
-                         "waits": {"eu-west": {"rule": "not-running", "detail": "the rollout is paused: too few users; to go on: resume"}}}""");
+                         "waits": {"eu-west": {"rule": "not-running", "detail": "the rollout is paused: too few users; to go on: resume",
+                                   "brief": "the rollout is paused; to go on: resume"}}}""");
         var out = new StringWriter();
 
         Views.rollout(paused, new RolloutShares(paused.rollout(), List.of()), new PrintWriter(out));

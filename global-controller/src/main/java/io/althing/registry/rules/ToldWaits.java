@@ -25,10 +25,11 @@ public final class ToldWaits {
     /**
      * @param rule as in a {@link Wait}
      * @param detail the whole in words
+     * @param brief the same as {@link WaitSentences#brief} has it; empty if that is no different
      * @param frozen whether a freeze holds the region up, whatever the rule
      * @param cautions those sentences of the detail that a person should read before answering a pause
      */
-    public record ToldWait(String rule, String detail, boolean frozen, List<String> cautions) {
+    public record ToldWait(String rule, String detail, Optional<String> brief, boolean frozen, List<String> cautions) {
         public ToldWait {
             cautions = List.copyOf(cautions);
         }
@@ -39,52 +40,60 @@ public final class ToldWaits {
     /** Empty if the region may take its next step, or is not in the rollout. */
     public static Optional<ToldWait> of(RegistryState state, RolloutId rollout, Region region, Clock now) {
         return Place.of(state, rollout, region)
-                .flatMap(place -> StepGates.next(state, place, now).map(wait -> told(state, place, wait, now.time())));
+                .flatMap(place -> StepGates.next(state, place, now).map(wait -> {
+                    ToldWait whole = told(state, place, wait, now.time(), false);
+                    String brief = told(state, place, wait, now.time(), true).detail();
+                    return new ToldWait(whole.rule(), whole.detail(), Optional.of(brief).filter(words -> !words.equals(whole.detail())), whole.frozen(), whole.cautions());
+                }));
     }
 
-    private static ToldWait told(RegistryState state, Place place, Wait wait, Instant at) {
+    private static ToldWait told(RegistryState state, Place place, Wait wait, Instant at, boolean brief) {
         Rollout rollout = place.rollout();
-        String silent = Silence.warning(state, place.region())
+        Optional<String> silence = Silence.warning(state, place.region()).map(warning -> brief ? place.region() + " is silent" : warning);
+        String silent = silence
                 .filter(_ -> place.part().open() || place.part().compares())
                 .map(warning -> warning + ". ").orElse("");
-        Optional<Words> frozen = withFreeze(state, place, wait, silent + wait.detail(), at);
+        Optional<Words> frozen = withFreeze(state, place, wait, silent + words(wait, brief), silence, at);
         Words words = frozen.orElseGet(() -> {
-            Words own = failing(state, place, wait).or(() -> lingering(state, place, wait))
-                    .orElseGet(() -> new Words(wait.rule(), detail(state, place, wait, at)));
+            Words own = failing(state, place, wait, brief).or(() -> lingering(state, place, wait))
+                    .orElseGet(() -> new Words(wait.rule(), detail(state, place, wait, at, brief)));
             return new Words(own.rule(), beforePass(state, place, wait) + silent + own.detail());
         });
         List<String> before = Stream.concat(otherAgents(state, place).stream(), waiver(state, place).stream()).toList();
         Optional<String> urgency = rollout.urgencyAwaited()
-                .map(_ -> "Its full promotion " + ApprovalCount.wait(state, rollout).detail());
+                .map(_ -> "Its full promotion " + words(ApprovalCount.wait(state, rollout), brief));
         List<String> after = costOfAbort(state, rollout)
                 .filter(_ -> offersAbort(rollout, wait) || words.rule().equals(Wait.FAILING)).stream().toList();
         return new ToldWait(words.rule(),
                 Stream.of(before, List.of(words.detail()), urgency.stream().toList(), after).flatMap(List::stream)
-                        .collect(Collectors.joining(". ")),
-                frozen.isPresent() || wait instanceof Wait.Frozen,
+                        .collect(Collectors.joining(". ")), Optional.empty(), frozen.isPresent() || wait instanceof Wait.Frozen,
                 Stream.concat(before.stream(), after.stream()).toList());
     }
 
-    private static String detail(RegistryState state, Place place, Wait wait, Instant at) {
+    private static String words(Wait wait, boolean brief) {
+        return brief ? WaitSentences.brief(wait) : wait.detail();
+    }
+
+    private static String detail(RegistryState state, Place place, Wait wait, Instant at, boolean brief) {
         return switch (wait) {
             case Wait.Person _ when !place.part().stepPassed() ->
                 wait.detail() + " (the step has yet to pass its analysis, too)";
-            case Wait.UnconfirmedRollback _ when Presence.present(state, place.region()) -> wait.detail()
+            case Wait.UnconfirmedRollback _ when !brief && Presence.present(state, place.region()) -> wait.detail()
                     + "; if its agent stays away, that delays the rollout's end by up to "
                     + PolicyRanges.duration(Silence.limit(state)) + ", unless two operators run: althing region absent "
                     + place.region() + " --reason TEXT";
             case Wait.Room _ -> room(state, place.rollout(), at);
             case Wait _ when wait.byWallClock() && RolloutLimit.wait(state, place.rollout()).isPresent() ->
                 wait.detail() + "; as of now it then " + room(state, place.rollout(), at);
-            default -> wait.detail();
+            default -> words(wait, brief);
         };
     }
 
     /** Another wait, with the freeze that follows it or that lets it last. */
-    private static Optional<Words> withFreeze(RegistryState state, Place place, Wait wait, String detail, Instant at) {
+    private static Optional<Words> withFreeze(RegistryState state, Place place, Wait wait, String detail, Optional<String> silence, Instant at) {
         return switch (wait) {
             case Wait.OfReport _ when place.part().full() -> Freezes.over(state, place, at)
-                    .flatMap(frozen -> Silence.warning(state, place.region()).map(silent -> new Words(wait.rule(),
+                    .flatMap(frozen -> silence.map(silent -> new Words(wait.rule(),
                             frozen.detail() + ". " + (place.part().compares() ? "" : silent + ". ") + detail)));
             case Wait.Approval _,Wait.NotRunning _ when place.rollout().state().active() ->
                 Freezes.wait(state, place, at)
@@ -96,7 +105,7 @@ public final class ToldWaits {
     }
 
     /** What a resumed monitoring waits for, before whatever else holds it up. */
-    private static Optional<Words> failing(RegistryState state, Place place, Wait other) {
+    private static Optional<Words> failing(RegistryState state, Place place, Wait other, boolean brief) {
         boolean frozen = other instanceof Wait.Frozen;
         if (!InconclusiveDecisions.inMonitoring(state, place.part())
                 || !(frozen || other instanceof Wait.OfMonitoring)) {
@@ -104,7 +113,7 @@ public final class ToldWaits {
         }
         RolloutId id = place.rollout().id();
         String left = InconclusiveDecisions.of(state, place.part()).flatMap(Question::measuresUntil)
-                .map(until -> until - Silence.now(state)).filter(millis -> millis > 0 && !frozen)
+                .map(until -> until - Silence.now(state)).filter(millis -> millis > 0 && !frozen && !brief)
                 .map(millis -> ", for " + Math.ceilDiv(millis, 1000)
                         + " s more before it asks again; to keep it then all the same: althing rollout resume " + id
                         + " --without-evidence --reason TEXT")
