@@ -7,7 +7,6 @@ import java.util.TreeMap;
 
 /** Records of the registry as they travel in requests and answers. Any thread. */
 public final class Wire {
-    
 
     private final RecordJson records;
 

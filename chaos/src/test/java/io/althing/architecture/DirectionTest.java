@@ -1,22 +1,22 @@
 package io.althing.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
-import io.althing.registry.refusal.Refusal;
-import io.althing.registry.RegistryState;
-import io.althing.registry.FeatureLevel;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.althing.registry.FeatureLevel;
+import io.althing.registry.RegistryState;
+import io.althing.registry.refusal.Refusal;
 
 /** In which direction knowledge flows, and which packages are pure. The same arrows are drawn in ARCHITECTURE.md. */
 @AnalyzeClasses(packages = "io.althing", importOptions = {ImportOption.DoNotIncludeTests.class, WithoutTestJars.class})
@@ -85,7 +85,8 @@ class DirectionTest {
 
     @ArchTest
     static final ArchRule nobody_knows_the_command_line = noClasses().that()
-            .resideInAnyPackage("io.althing.client..", "io.althing.demo..", "io.althing.local..", "io.althing.node..", "io.althing.relay..")
+            .resideInAnyPackage("io.althing.client..", "io.althing.demo..", "io.althing.local..", "io.althing.node..",
+                    "io.althing.relay..")
             .should().dependOnClassesThat().resideInAPackage("io.althing.cli..");
 
     @ArchTest
@@ -100,7 +101,8 @@ class DirectionTest {
     /** The others convert a state, refuse one of other rules, or show the number. */
     @ArchTest
     static final ArchRule no_rule_asks_for_the_feature_level = noClasses().that()
-            .haveNameNotMatching(".*\\.(FeatureLevel|Conversion|Applier|RowProof|StateMigration|VerifiedState|ClusterPage)(\\$.*)?")
+            .haveNameNotMatching(
+                    ".*\\.(FeatureLevel|Conversion|Applier|RowProof|StateMigration|VerifiedState|ClusterPage)(\\$.*)?")
             .should().callMethod(FeatureLevel.class, "agreed", RegistryState.class);
 
     @ArchTest

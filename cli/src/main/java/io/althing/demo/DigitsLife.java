@@ -1,11 +1,8 @@
 package io.althing.demo;
 
-import io.althing.registry.rules.ActivePolicies;
-import io.althing.registry.Rollout;
-import io.althing.answer.TargetStatus;
 import io.althing.answer.RolloutStatus;
+import io.althing.answer.TargetStatus;
 import io.althing.answer.VersionStatus;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.demo.digits.Digits;
@@ -18,13 +15,14 @@ import io.althing.demo.step.Rollouts;
 import io.althing.demo.traffic.Traffic;
 import io.althing.local.GlobalPolicyProposal;
 import io.althing.local.LocalCluster;
+import io.althing.registry.Rollout;
+import io.althing.registry.rules.ActivePolicies;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.StreamSupport;
 
 /** Agrees on policies; puts the digits models into a running cluster, brings v1 live and sends users. Doing it again changes nothing. */
 public final class DigitsLife {
@@ -73,8 +71,10 @@ public final class DigitsLife {
 
     /** Whether the version is ready, or the model has had its first rollout. After that, retention may delete a version's files for good. */
     public static boolean readyOrPastFirstStart(ApiClient client, TrainedVersion version) {
-        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).as(VersionStatus.class).row().ready()
-                || !client.need(ApiRequest.get("/v1/rollouts?model=" + DemoContext.MODEL)).items(Rollout.class).isEmpty();
+        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version()))
+                .as(VersionStatus.class).row().ready()
+                || !client.need(ApiRequest.get("/v1/rollouts?model=" + DemoContext.MODEL)).items(Rollout.class)
+                        .isEmpty();
     }
 
     /** Whether the first rollout has succeeded everywhere, or is held by what a start cannot wait for; that is told. */
@@ -96,8 +96,8 @@ public final class DigitsLife {
     }
 
     private static boolean confirmed(ApiClient client, String model) {
-        return client.need(ApiRequest.get("/v1/models/" + model + "/serving")).items(TargetStatus.class).stream().allMatch(TargetStatus::confirmed);
+        return client.need(ApiRequest.get("/v1/models/" + model + "/serving")).items(TargetStatus.class).stream()
+                .allMatch(TargetStatus::confirmed);
     }
 
-    
 }

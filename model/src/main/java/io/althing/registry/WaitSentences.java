@@ -134,7 +134,8 @@ public final class WaitSentences {
     /** The same without a countdown, the rollout's reason, or the advice to go on without an agent that has yet to confirm. */
     public static String brief(Wait wait) {
         return switch (wait) {
-            case Wait.Approval w -> approval(new Wait.Approval(w.rollout(), w.admins(), w.approvers(), w.requesters(), Optional.empty()));
+            case Wait.Approval w ->
+                approval(new Wait.Approval(w.rollout(), w.admins(), w.approvers(), w.requesters(), Optional.empty()));
             case Wait.OpenVote w -> "rollback vote " + w.vote() + " is open; " + lacking(w);
             case Wait.NotRunning w -> "the rollout is " + w.state() + remedy(w);
             case Wait.UnconfirmedStep w when w.exit().isPresent() -> unconfirmed(w.at());
@@ -149,7 +150,9 @@ public final class WaitSentences {
         if (!vote.silent().isEmpty()) {
             return "no vote yet from " + Sentences.names(vote.silent());
         }
-        return vote.mayVeto().isEmpty() ? "no side has enough votes yet" : Sentences.names(vote.mayVeto()) + " may still veto";
+        return vote.mayVeto().isEmpty()
+                ? "no side has enough votes yet"
+                : Sentences.names(vote.mayVeto()) + " may still veto";
     }
 
     private static String remedy(Wait.NotRunning wait) {

@@ -1,6 +1,5 @@
 package io.althing.raft;
 
-import io.althing.time.Poll;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.RaftServiceFactory;
 import com.alipay.sofa.jraft.conf.Configuration;
@@ -41,6 +40,7 @@ import io.althing.raft.request.ResultCodec;
 import io.althing.raft.transport.RaftTransport;
 import io.althing.raft.transport.TransportNodeOptions;
 import io.althing.registry.values.NodeId;
+import io.althing.time.Poll;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -392,7 +392,7 @@ final class ActionExecutor {
     private void heard(AgentAction.Tell tell, RegistryAnswer<Long> answer) {
         String what = tell.command().getClass().getSimpleName();
         switch (answer) {
-            case RegistryAnswer.Rejected<Long> rejected when rejected.passing()  -> {
+            case RegistryAnswer.Rejected<Long> rejected when rejected.passing() -> {
                 AgentTime now = parts.clock().now();
                 anew.put(tell.requestId(), Ids.anew(tell.requestId(), now.wall()));
                 dependencies.retries().refused(tell.subject(), answer.words(), now);
@@ -422,8 +422,6 @@ final class ActionExecutor {
             case RegistryAnswer.Unknown<Long> unknown -> dependencies.session().lost(what + " " + answer.words());
         }
     }
-
-    
 
     /** Notes once that the registry knows of an act, whichever of answer and view says so first. */
     private void told(long sequence, String how) {

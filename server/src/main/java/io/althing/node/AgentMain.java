@@ -1,6 +1,5 @@
 package io.althing.node;
 
-import io.althing.time.Poll;
 import io.althing.agent.AgentMeters;
 import io.althing.agent.AgentSettings;
 import io.althing.agent.GatewayHost;
@@ -57,6 +56,7 @@ import io.althing.telemetry.Watches;
 import io.althing.telemetry.feedback.FeedbackJoin;
 import io.althing.telemetry.meter.TrafficMeters;
 import io.althing.telemetry.prometheus.PrometheusCluster;
+import io.althing.time.Poll;
 import io.althing.web.NodeTrust;
 import io.althing.web.Peers;
 import io.althing.web.SharedSecret;
@@ -194,7 +194,8 @@ public final class AgentMain implements AutoCloseable {
     private static CompletableFuture<String> cluster(RegistryLink link, ExecutorService background) {
         var id = new CompletableFuture<String>();
         var _ = background.submit(() -> {
-            return Poll.every(Duration.ofSeconds(1)).first(() -> link.view(RegistryLink.Freshness.LOCAL).get().held().map(RegionView::clusterId).filter(named -> !named.isEmpty())).map(id::complete);
+            return Poll.every(Duration.ofSeconds(1)).first(() -> link.view(RegistryLink.Freshness.LOCAL).get().held()
+                    .map(RegionView::clusterId).filter(named -> !named.isEmpty())).map(id::complete);
         });
         return id;
     }

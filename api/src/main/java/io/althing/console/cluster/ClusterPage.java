@@ -123,7 +123,8 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
                 .map(fault -> fault.getKey() + ": " + fault.getValue()).sorted().collect(Collectors.joining("; "));
         if (heard.isEmpty() && faults.isEmpty()) {
             return new Node(member, part, "doubtful", "unknown", Optional.empty(),
-                    round.at().isEmpty() ? "this node is asking" : "its API is not among this node's api.peers", "", "", false, Optional.empty());
+                    round.at().isEmpty() ? "this node is asking" : "its API is not among this node's api.peers", "", "",
+                    false, Optional.empty());
         }
         return new Node(member, part, "bad", "does not answer",
                 Optional.of(heard.map(NodeWatch.Heard::at).orElse(round.started())),
@@ -158,7 +159,8 @@ public record ClusterPage(PageLayout layout, String clusterId, StoreStatus statu
 
     private static String disk(NodeWatch.Report report) {
         return report.diskSize() == 0
-                ? (report.diskLow() ? "nearly full" : "") : (report.diskLow() ? "nearly full: " : "") + size(report.diskFree()) + " free of "
+                ? (report.diskLow() ? "nearly full" : "")
+                : (report.diskLow() ? "nearly full: " : "") + size(report.diskFree()) + " free of "
                         + size(report.diskSize());
     }
 

@@ -172,7 +172,8 @@ public final class NodeWatch implements AutoCloseable {
         }
         var said = new JsonObject(answer.body());
         return new Report(said.getString("node", ""), said.getLong("appliedIndex", 0L),
-                said.getLong("leaderSilenceMillis", 0L), said.getBoolean("fenced", false), said.getBoolean("diskLow", false),
+                said.getLong("leaderSilenceMillis", 0L), said.getBoolean("fenced", false),
+                said.getBoolean("diskLow", false),
                 said.getLong("diskFree", 0L), said.getLong("diskSize", 0L), said.getLong("certificateEnds", 0L),
                 said.getBoolean("differs", false));
     }

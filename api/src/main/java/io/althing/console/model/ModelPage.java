@@ -4,9 +4,9 @@ import io.althing.catalog.ModelEntry;
 import io.althing.catalog.Stage;
 import io.althing.catalog.VersionEntry;
 import io.althing.console.action.Preview;
-import io.althing.console.action.RollbackButtons;
 import io.althing.console.action.RegionButton;
 import io.althing.console.action.RegionChoice;
+import io.althing.console.action.RollbackButtons;
 import io.althing.console.action.VersionChoice;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.Renames;
@@ -49,7 +49,8 @@ import java.util.stream.Stream;
  * @param unread why the audit log could not be read, so that only the versions that are served are known; empty if it could
  * @param namesake what became of the model that had the name before, since old links lead here
  */
-public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<RegionButton>> inOneRegion, RegionChoice regions,
+public record ModelPage(PageLayout layout, RollbackButtons recall, List<List<RegionButton>> inOneRegion,
+        RegionChoice regions,
         ModelEntry entry, List<Rollout> open, List<Alias> aliases,
         Segments segments,
         List<VersionEntry> versions, boolean more,

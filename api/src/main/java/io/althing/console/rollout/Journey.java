@@ -10,7 +10,6 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
-import io.althing.registry.Wait;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.ModelPolicies;
 import io.althing.registry.rules.Policies;
@@ -43,7 +42,8 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
      * @param paused whether it waits for the end of the rollout's pause
      * @param patience the policy's maxDuration in milliseconds, while the region waits for evidence on its canary
     */
-    public record Part(Region region, String phase, int share, List<Step> steps, String waits, boolean paused, OptionalLong patience) {
+    public record Part(Region region, String phase, int share, List<Step> steps, String waits, boolean paused,
+            OptionalLong patience) {
         public Part {
             steps = List.copyOf(steps);
         }
@@ -86,7 +86,8 @@ public record Journey(Rollout rollout, Optional<String> title, List<Part> parts)
                 fixed ? part.weightBasisPoints() : 0,
                 steps(policy, part, Difference.previous(state, rollout, part), rollout.version()),
                 quarantine(state, rollout, part) + waits,
-                rollout.state() == Rollout.State.PAUSED && (part.open() || part.phase() == RegionRollout.Phase.MONITORING),
+                rollout.state() == Rollout.State.PAUSED
+                        && (part.open() || part.phase() == RegionRollout.Phase.MONITORING),
                 part.phase() == RegionRollout.Phase.CANARY
                         && (part.passed() < part.step() || StepGates.next(state, rollout.id(), part.region(), now)
                                 .filter(wait -> wait.rule().equals("promote-evidence")).isPresent())

@@ -1,9 +1,9 @@
 package io.althing.console.rollout;
 
 import io.althing.console.action.Preview;
-import io.althing.console.action.RollbackButtons;
 import io.althing.console.action.RegionButton;
 import io.althing.console.action.RegionChoice;
+import io.althing.console.action.RollbackButtons;
 import io.althing.console.layout.PageLayout;
 import io.althing.console.layout.StoryLine;
 import io.althing.history.Difference;

@@ -109,7 +109,8 @@ class PreviewTest {
         plain.live(Town.V2);
         plain.advance(plain.rollout(Town.V3), Town.AP);
 
-        assertThat(RollbackButtons.of(plain.state(), DIGITS, FRAME).words(Town.V2)).contains("The rollout of digits v3 ends")
+        assertThat(RollbackButtons.of(plain.state(), DIGITS, FRAME).words(Town.V2))
+                .contains("The rollout of digits v3 ends")
                 .doesNotContain("A rollback of v3");
     }
 

@@ -147,7 +147,9 @@ final class Stage implements AutoCloseable {
 
     /** The rollout's events of a type. */
     List<Occurred> events(String type, String rollout) {
-        return timeline.all().stream().filter(event -> event.type().equals(type) && event.data().path("rollout").asText().equals(rollout)).toList();
+        return timeline.all().stream()
+                .filter(event -> event.type().equals(type) && event.data().path("rollout").asText().equals(rollout))
+                .toList();
     }
 
     /** The share of the canary at the region's gateway right now, in basis points. */

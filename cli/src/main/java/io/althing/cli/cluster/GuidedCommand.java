@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Option;
 abstract class GuidedCommand implements Callable<Integer> {
     static final Duration PAUSE = Duration.ofMillis(500);
     private static final Duration REMINDER = Duration.ofSeconds(15);
-    private static final Pattern PERSONS_STEP = Pattern.compile("you to \\w+");
+    private static final Pattern FIGURE = Pattern.compile("[0-9]+");
 
     @Mixin
     ClusterOptions cluster = new ClusterOptions();
@@ -94,7 +93,7 @@ abstract class GuidedCommand implements Callable<Integer> {
                 throw new UserError(ExitCode.REFUSED,
                         "still waiting for " + open.get() + "\nThe same command goes on from here.");
             }
-            if (!open.get().equals(last) && (now - told >= REMINDER.toNanos() || asksAnew(open.get(), last))) {
+            if (!open.get().equals(last) && (now - told >= REMINDER.toNanos() || isNews(open.get(), last))) {
                 last = open.get();
                 told = now;
                 cluster.progress("waiting for " + last);
@@ -103,10 +102,9 @@ abstract class GuidedCommand implements Callable<Integer> {
         }
     }
 
-    /** Whether the person is to do something else now, which cannot wait for the next reminder as a changed figure can. */
-    private static boolean asksAnew(String open, String last) {
-        Matcher verb = PERSONS_STEP.matcher(open);
-        return verb.lookingAt() && !last.startsWith(verb.group());
+    /** Only a changed figure can wait for the next reminder. */
+    private static boolean isNews(String open, String last) {
+        return !FIGURE.matcher(open).replaceAll("").equals(FIGURE.matcher(last).replaceAll(""));
     }
 
     private Optional<String> attempt(Supplier<Optional<String>> step) {

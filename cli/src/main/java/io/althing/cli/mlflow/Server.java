@@ -1,11 +1,11 @@
 package io.althing.cli.mlflow;
 
-import io.althing.time.Poll;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.mlflow.TrackingServer;
+import io.althing.time.Poll;
 import io.althing.web.Http;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -36,7 +36,8 @@ record Server(String base, HttpClient http, Supplier<Optional<String>> authoriza
 
     private static final String API = "/api/2.0/mlflow/";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Poll RETRIES = Poll.every(Duration.ofSeconds(1)).backingOffTo(Duration.ofSeconds(7)).atMost(Duration.ofSeconds(28));
+    private static final Poll RETRIES = Poll.every(Duration.ofSeconds(1)).backingOffTo(Duration.ofSeconds(7))
+            .atMost(Duration.ofSeconds(28));
     /** Bytes a second of the slowest upload. */
     private static final int SLOWEST = 64 << 10;
 
@@ -126,7 +127,8 @@ record Server(String base, HttpClient http, Supplier<Optional<String>> authoriza
     /** After 429 and 503 nothing has been changed, so any request is repeated. */
     private <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
         try {
-            return RETRIES.result(() -> Http.send(http, request.build(), body), answer -> answer.statusCode() != 429 && answer.statusCode() != 503);
+            return RETRIES.result(() -> Http.send(http, request.build(), body),
+                    answer -> answer.statusCode() != 429 && answer.statusCode() != 503);
         } catch (IOException e) {
             throw new UserError(ExitCode.UNREACHABLE, base + " gives no answer ("
                     + (e instanceof ConnectException ? "nobody listens, or the host is not known" : e.getMessage())

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 /** The waits of a watched rollout that may last for days, and that none of its events announces. Any thread. */
 final class LongWaits {
@@ -24,7 +23,6 @@ final class LongWaits {
     private static final Set<String> ANNOUNCED = Set.of("finished-here", "not-running", "approval");
     /** Most other waits end sooner, and are not worth a line then. */
     private static final Duration LASTING = Duration.ofSeconds(15);
-    
 
     private final LongSupplier nanoClock;
     private Set<String> told = Set.of();

@@ -1,10 +1,9 @@
 package io.althing.demo.chat;
 
-import io.althing.client.Answers;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.althing.answer.ModelStatus;
 import io.althing.answer.VersionStatus;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.client.Answers;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
@@ -77,7 +76,8 @@ public final class ChatLife {
     public Optional<String> begin(LocalCluster cluster, Console console) throws InterruptedException {
         ApiClient operator = cluster.client("operator");
         ApiClient approver = cluster.client("approver-1");
-        if (Answers.find(operator, "/v1/models/" + MODEL, ModelStatus.class).filter(there -> there.row().description().equals(DESCRIPTION)).isEmpty()) {
+        if (Answers.find(operator, "/v1/models/" + MODEL, ModelStatus.class)
+                .filter(there -> there.row().description().equals(DESCRIPTION)).isEmpty()) {
             operator.need(ApiRequest.post("/v1/models",
                     JsonNodes.object().put("model", MODEL).put("description", DESCRIPTION).put("owner", "ml-platform"))
                     .withKey("demo-model-chat"));

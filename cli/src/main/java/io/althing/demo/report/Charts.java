@@ -1,14 +1,13 @@
 package io.althing.demo.report;
 
-import java.util.Arrays;
-import io.althing.registry.RollbackVote;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.chart.Bars;
 import io.althing.chart.Plot;
 import io.althing.chart.Svg;
 import io.althing.chart.Svg.Point;
 import io.althing.demo.step.EvidenceLog;
+import io.althing.registry.RollbackVote;
 import io.althing.registry.evidence.LogWealth;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

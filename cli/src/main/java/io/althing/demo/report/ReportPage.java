@@ -1,11 +1,10 @@
 package io.althing.demo.report;
 
-
-import io.althing.registry.command.Event.RollbackVoteSettled;
 import io.althing.client.EventStream.Occurred;
 import io.althing.demo.step.EvidenceLog;
 import io.althing.demo.step.Timeline;
 import io.althing.demo.traffic.Sample;
+import io.althing.registry.command.Event.RollbackVoteSettled;
 import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
@@ -138,7 +137,9 @@ public final class ReportPage {
 
     /** The vote on the bad version, if there was one. */
     public Optional<Vote> vote() {
-        return report.timeline().find(RollbackVoteSettled.class, _ -> true).stream().findFirst().map(Timeline.Seen::event).map(settled -> new Vote(settled.result().name().toLowerCase(Locale.ROOT), settled.counts().rule(), Charts.tally(settled.counts())));
+        return report.timeline().find(RollbackVoteSettled.class, _ -> true).stream().findFirst()
+                .map(Timeline.Seen::event).map(settled -> new Vote(settled.result().name().toLowerCase(Locale.ROOT),
+                        settled.counts().rule(), Charts.tally(settled.counts())));
     }
 
     /**

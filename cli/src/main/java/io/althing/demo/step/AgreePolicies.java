@@ -1,18 +1,15 @@
 package io.althing.demo.step;
 
-import io.althing.registry.policy.PolicySet;
-import io.althing.registry.command.Event;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiRequest;
-import io.althing.client.EventStream.Occurred;
 import io.althing.local.GlobalPolicyProposal;
 import io.althing.local.LocalCluster;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.PolicySet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * Each region's agent proposes its own file. ap-south's first one goes straight to all traffic; eu-west says no and why; ap-south
@@ -51,7 +48,8 @@ public final class AgreePolicies implements DemoStep {
         Figures.require(objection.region().equals(DemoContext.AP), "eu-west rejects the file of ap-south");
         replace(policies.resolve("ap-south.yaml"), cluster.files().policy(DemoContext.AP));
         var committed = context.timeline().await(Event.PolicySetActivated.class, _ -> true, PATIENCE);
-        int files = context.at(DemoContext.US).need(ApiRequest.get("/v1/policy-sets/" + FIRST)).as(PolicySet.class).files()
+        int files = context.at(DemoContext.US).need(ApiRequest.get("/v1/policy-sets/" + FIRST)).as(PolicySet.class)
+                .files()
                 .size();
         Figures.require(files == cluster.regions().size(), "policy set 1 holds one file of each region");
         Duration agreed = Duration.between(rejected.at(), committed.at());
@@ -64,7 +62,8 @@ public final class AgreePolicies implements DemoStep {
 
     private static PolicySet.Objection objection(DemoContext context) throws InterruptedException {
         return context.cluster().await().value("eu-west's objection", PATIENCE,
-                () -> context.timeline().find(Event.CandidateVoted.class, e -> e.vote().region().equals(DemoContext.EU)).stream().flatMap(seen -> seen.event().vote().objections().stream()).findFirst());
+                () -> context.timeline().find(Event.CandidateVoted.class, e -> e.vote().region().equals(DemoContext.EU))
+                        .stream().flatMap(seen -> seen.event().vote().objections().stream()).findFirst());
     }
 
     private static void replace(Path from, Path to) throws IOException {

@@ -1,23 +1,19 @@
 package io.althing.demo.step;
 
-
-import java.util.Locale;
-import io.althing.client.Answers;
 import io.althing.answer.VoteStatus;
-import io.althing.registry.Vote;
-import io.althing.registry.RollbackVote;
-import io.althing.registry.Rollout.State;
-import io.althing.registry.command.Event;
-import com.fasterxml.jackson.databind.JsonNode;
-import io.althing.client.ApiRequest;
-import io.althing.client.EventStream.Occurred;
+import io.althing.client.Answers;
 import io.althing.demo.traffic.Sample;
 import io.althing.demo.traffic.TrafficLog;
+import io.althing.registry.RollbackVote;
+import io.althing.registry.Rollout.State;
+import io.althing.registry.Vote;
+import io.althing.registry.command.Event;
 import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** v3's own validation calls it the best yet; live traffic shows the harm; its analysis fails in one region, and a vote rolls it back everywhere. */
@@ -33,8 +29,10 @@ public final class CatchBadVersion implements DemoStep {
     public Figures run(DemoContext context) throws Exception {
         String rollout = Rollouts.start(context, "v3", "the best by its own validation");
         context.story().badRollout(rollout);
-        var opened = context.timeline().await(Event.RollbackVoteOpened.class, e -> e.rollout().value().equals(rollout), PATIENCE);
-        var settled = context.timeline().await(Event.RollbackVoteSettled.class, e -> e.rollbackVote().equals(opened.event().rollbackVote()),
+        var opened = context.timeline().await(Event.RollbackVoteOpened.class, e -> e.rollout().value().equals(rollout),
+                PATIENCE);
+        var settled = context.timeline().await(Event.RollbackVoteSettled.class,
+                e -> e.rollbackVote().equals(opened.event().rollbackVote()),
                 PATIENCE);
         Figures.require(settled.event().result() == RollbackVote.Result.ROLLBACK,
                 "the rollback vote decides to roll back");
@@ -46,7 +44,8 @@ public final class CatchBadVersion implements DemoStep {
         return figures(context, rollout, opened, settled);
     }
 
-    private static Figures figures(DemoContext context, String rollout, Timeline.Seen<Event.RollbackVoteOpened> opened, Timeline.Seen<Event.RollbackVoteSettled> settled) {
+    private static Figures figures(DemoContext context, String rollout, Timeline.Seen<Event.RollbackVoteOpened> opened,
+            Timeline.Seen<Event.RollbackVoteSettled> settled) {
         TrafficLog log = context.traffic().log();
         Instant failed = opened.at();
         Instant last = log.lastAnswerBy("v3").orElse(failed);
@@ -61,7 +60,8 @@ public final class CatchBadVersion implements DemoStep {
         }
         log.accuracy("v3").ifPresent(a -> figures.put("v3 accuracy on live traffic", RollOutGoodVersion.rounded(a)));
         reach(log, figures);
-        for (Vote vote : Answers.get(context.as(""), "/v1/rollback-votes/" + opened.event().rollbackVote(), VoteStatus.class).votes()) {
+        for (Vote vote : Answers
+                .get(context.as(""), "/v1/rollback-votes/" + opened.event().rollbackVote(), VoteStatus.class).votes()) {
             figures.put(vote.region() + " votes",
                     vote.choice().name().toLowerCase(Locale.ROOT) + " (" + vote.basis() + ")");
         }

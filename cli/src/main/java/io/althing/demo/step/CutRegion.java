@@ -1,13 +1,12 @@
 package io.althing.demo.step;
 
-import io.althing.registry.values.NodeId;
 import io.althing.answer.ClusterStatus;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
 import io.althing.client.JsonNodes;
 import io.althing.local.ClusterFiles;
+import io.althing.registry.values.NodeId;
 import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
@@ -61,7 +60,8 @@ public final class CutRegion implements DemoStep {
     }
 
     private static String leader(ApiClient region) {
-        return region.need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class).leader().map(NodeId::value).orElse("");
+        return region.need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class).leader()
+                .map(NodeId::value).orElse("");
     }
 
     private static void refusesToPromote(DemoContext context, Figures figures) {
@@ -116,6 +116,7 @@ public final class CutRegion implements DemoStep {
     }
 
     private static long applied(DemoContext context, Region region) {
-        return context.at(region).need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class).appliedIndex();
+        return context.at(region).need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class)
+                .appliedIndex();
     }
 }

@@ -1,24 +1,22 @@
 package io.althing.demo.step;
 
-import java.util.stream.Collectors;
-import io.althing.client.Listing;
-import io.althing.registry.catalog.Tag;
-import io.althing.registry.values.NodeId;
 import io.althing.answer.ClusterStatus;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ExitCode;
+import io.althing.client.Listing;
 import io.althing.client.UserError;
 import io.althing.local.ClusterFiles;
 import io.althing.local.Processes.Running;
+import io.althing.registry.catalog.Tag;
+import io.althing.registry.values.NodeId;
 import io.althing.registry.values.Region;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The leader's node is killed while several writers write: they go on soon, and nothing they were told was written is lost. */
 public final class KillLeader implements DemoStep {
@@ -85,7 +83,8 @@ public final class KillLeader implements DemoStep {
     }
 
     private static Region leader(DemoContext context) {
-        String node = context.as("").need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class).leader().map(NodeId::value).orElse("");
+        String node = context.as("").need(ApiRequest.get("/v1/cluster?consistency=local")).as(ClusterStatus.class)
+                .leader().map(NodeId::value).orElse("");
         return context.cluster().regions().stream().filter(r -> ClusterFiles.node(r).equals(node)).findFirst()
                 .orElseThrow(() -> new UserError(ExitCode.REFUSED, "no region's node leads"));
     }
@@ -96,6 +95,7 @@ public final class KillLeader implements DemoStep {
     }
 
     private static Map<String, String> tags(DemoContext context) {
-        return Listing.of(context.as(""), "/v1/models/" + DemoContext.MODEL + "/tags", Tag.class).stream().collect(Collectors.toMap(Tag::key, Tag::value));
+        return Listing.of(context.as(""), "/v1/models/" + DemoContext.MODEL + "/tags", Tag.class).stream()
+                .collect(Collectors.toMap(Tag::key, Tag::value));
     }
 }

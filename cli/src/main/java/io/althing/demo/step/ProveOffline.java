@@ -1,6 +1,5 @@
 package io.althing.demo.step;
 
-import io.althing.registry.command.Event;
 import io.althing.audit.json.CanonicalJson;
 import io.althing.audit.json.Json;
 import io.althing.audit.note.Trust;
@@ -10,14 +9,13 @@ import io.althing.audit.proof.TlogProof;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
-import io.althing.client.EventStream.Occurred;
 import io.althing.client.UserError;
+import io.althing.registry.command.Event;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

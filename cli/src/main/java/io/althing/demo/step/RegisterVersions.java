@@ -1,8 +1,8 @@
 package io.althing.demo.step;
 
-import io.althing.answer.VersionStatus;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.althing.answer.VersionStatus;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiRequest;
 import io.althing.client.ApiResponse;
@@ -88,7 +88,8 @@ public final class RegisterVersions implements DemoStep {
     }
 
     private static int verifiedIn(ApiClient client, TrainedVersion version) {
-        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version())).as(VersionStatus.class).row().verifiedIn().size();
+        return client.need(ApiRequest.get("/v1/models/" + DemoContext.MODEL + "/versions/" + version.version()))
+                .as(VersionStatus.class).row().verifiedIn().size();
     }
 
     private static int verifyCopies(DemoContext context, TrainedVersion version) {

@@ -1,16 +1,15 @@
 package io.althing.demo.step;
 
-import io.althing.registry.values.VersionId;
-import io.althing.registry.Rollout.State;
-import io.althing.registry.Rollout;
-import io.althing.registry.command.Event;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.althing.client.ApiClient;
 import io.althing.client.ApiProblemException;
 import io.althing.client.ApiRequest;
 import io.althing.client.JsonNodes;
 import io.althing.client.Listing;
+import io.althing.registry.Rollout;
+import io.althing.registry.Rollout.State;
+import io.althing.registry.command.Event;
 import io.althing.registry.values.Region;
+import io.althing.registry.values.VersionId;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +20,7 @@ import java.util.Set;
 /** What the steps do with rollouts. */
 public final class Rollouts {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    
+
     private static final Set<State> UNDER_WAY = Set.of(State.AWAITING_APPROVAL, State.RUNNING);
 
     private Rollouts() {}
@@ -85,7 +84,8 @@ public final class Rollouts {
 
     /** Waits until the rollout has ended; how it did. */
     static State awaitEnd(DemoContext context, String rollout) throws InterruptedException {
-        return context.timeline().await(Event.RolloutMoved.class, e -> e.rollout().value().equals(rollout) && e.state().ended(), PATIENCE).event().state();
+        return context.timeline().await(Event.RolloutMoved.class,
+                e -> e.rollout().value().equals(rollout) && e.state().ended(), PATIENCE).event().state();
     }
 
     /** Rolls out the first version and waits until every gateway serves it; milliseconds it took. */
@@ -104,7 +104,8 @@ public final class Rollouts {
         context.cluster().await().until(region + " to confirm that it serves " + version, PATIENCE,
                 () -> context.timeline().find(Event.ActualReported.class, e -> e.region().equals(region)).stream()
                         .reduce((earlier, later) -> later).map(seen -> seen.event().actual())
-                        .filter(e -> e.stable().equals(Optional.of(new VersionId(version))) && e.canary().isEmpty()).isPresent());
+                        .filter(e -> e.stable().equals(Optional.of(new VersionId(version))) && e.canary().isEmpty())
+                        .isPresent());
     }
 
     /** The weights a region's canary went through, in percent. */

@@ -1,12 +1,12 @@
 package io.althing.demo.step;
 
-import io.althing.registry.command.Event;
 import io.althing.client.ApiClient;
 import io.althing.client.EventStream;
 import io.althing.client.EventStream.Occurred;
 import io.althing.client.Narration;
 import io.althing.client.UserError;
 import io.althing.local.Await;
+import io.althing.registry.command.Event;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,16 +93,16 @@ public final class Timeline implements AutoCloseable {
     }
 
     /** Waits until there is such an event, or returns it at once if it was there. */
-    public <E extends Event> Seen<E> await(Class<E> type, Predicate<E> condition, Duration patience) throws InterruptedException {
-        return await.value("the event " + type.getSimpleName(), patience, () -> find(type, condition).stream().findFirst());
+    public <E extends Event> Seen<E> await(Class<E> type, Predicate<E> condition, Duration patience)
+            throws InterruptedException {
+        return await.value("the event " + type.getSimpleName(), patience,
+                () -> find(type, condition).stream().findFirst());
     }
 
     /** When an event happened, by the leader's stamp. */
     public static Instant at(Occurred event) {
         return Instant.parse(event.time());
     }
-
-    
 
     @Override
     public void close() {

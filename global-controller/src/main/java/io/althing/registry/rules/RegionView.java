@@ -72,7 +72,9 @@ public record RegionView(Region region, String clusterId, long index, long agree
             Optional<PolicySet> candidate, List<RegionPolicy> proposed, Optional<RegionPolicyFile> file,
             GlobalPolicy global, SortedMap<ModelName, VersionId> back) {
         this(region, clusterId, index, agreedMillis, policySet, targets, rollouts, rollbackVotes, candidate, proposed,
-                file, global, back, new Reports(Optional.empty(), List.of(), Optional.empty(), new WatchView(List.of(), List.of())), List.of(), List.of());
+                file, global, back,
+                new Reports(Optional.empty(), List.of(), Optional.empty(), new WatchView(List.of(), List.of())),
+                List.of(), List.of());
     }
 
     /** @param sharedCanary the main model's rollout whose canary has files that the segment serves in the region */

@@ -43,13 +43,16 @@ public final class ToldWaits {
                 .flatMap(place -> StepGates.next(state, place, now).map(wait -> {
                     ToldWait whole = told(state, place, wait, now.time(), false);
                     String brief = told(state, place, wait, now.time(), true).detail();
-                    return new ToldWait(whole.rule(), whole.detail(), Optional.of(brief).filter(words -> !words.equals(whole.detail())), whole.frozen(), whole.cautions());
+                    return new ToldWait(whole.rule(), whole.detail(),
+                            Optional.of(brief).filter(words -> !words.equals(whole.detail())), whole.frozen(),
+                            whole.cautions());
                 }));
     }
 
     private static ToldWait told(RegistryState state, Place place, Wait wait, Instant at, boolean brief) {
         Rollout rollout = place.rollout();
-        Optional<String> silence = Silence.warning(state, place.region()).map(warning -> brief ? place.region() + " is silent" : warning);
+        Optional<String> silence = Silence.warning(state, place.region())
+                .map(warning -> brief ? place.region() + " is silent" : warning);
         String silent = silence
                 .filter(_ -> place.part().open() || place.part().compares())
                 .map(warning -> warning + ". ").orElse("");
@@ -66,7 +69,8 @@ public final class ToldWaits {
                 .filter(_ -> offersAbort(rollout, wait) || words.rule().equals(Wait.FAILING)).stream().toList();
         return new ToldWait(words.rule(),
                 Stream.of(before, List.of(words.detail()), urgency.stream().toList(), after).flatMap(List::stream)
-                        .collect(Collectors.joining(". ")), Optional.empty(), frozen.isPresent() || wait instanceof Wait.Frozen,
+                        .collect(Collectors.joining(". ")),
+                Optional.empty(), frozen.isPresent() || wait instanceof Wait.Frozen,
                 Stream.concat(before.stream(), after.stream()).toList());
     }
 
@@ -90,7 +94,8 @@ public final class ToldWaits {
     }
 
     /** Another wait, with the freeze that follows it or that lets it last. */
-    private static Optional<Words> withFreeze(RegistryState state, Place place, Wait wait, String detail, Optional<String> silence, Instant at) {
+    private static Optional<Words> withFreeze(RegistryState state, Place place, Wait wait, String detail,
+            Optional<String> silence, Instant at) {
         return switch (wait) {
             case Wait.OfReport _ when place.part().full() -> Freezes.over(state, place, at)
                     .flatMap(frozen -> silence.map(silent -> new Words(wait.rule(),

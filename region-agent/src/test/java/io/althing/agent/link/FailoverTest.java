@@ -2,13 +2,13 @@ package io.althing.agent.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.time.Poll;
 import io.althing.agent.FakeLink;
 import io.althing.agent.StubNode;
 import io.althing.agent.World;
 import io.althing.codec.RecordJson;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.VersionId;
+import io.althing.time.Poll;
 import io.althing.web.Peers;
 import io.althing.web.SharedSecret;
 import java.io.IOException;

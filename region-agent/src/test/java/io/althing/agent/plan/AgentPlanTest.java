@@ -259,13 +259,14 @@ class AgentPlanTest {
     @Test
     void a_canary_the_region_took_back_is_not_taken_again_whatever_the_target_says() {
         wentBack(JournalAct.Cause.FAILED_ANALYSIS, false);
+        settled = Set.of("local-rollback/journal/1");
         assertThat(plan()).containsExactly(new AgentAction.ApplyTarget(route(20, 0)));
         actual = actual(20, 0);
         assertThat(plan()).as("and weight 0 is reported, not the target's 10 %").singleElement()
                 .isInstanceOfSatisfying(AgentAction.Tell.class, tell -> assertThat(tell.command())
                         .isEqualTo(new Command.ReportActual(DIGITS, AP, new ServingTarget.Actual(20,
                                 Optional.of(V1), Optional.empty(), 0, Instant.EPOCH), "", Signature.UNSIGNED)));
-        settled = Set.of("actual/ap-south/digits/20/0");
+        settled = Set.of("local-rollback/journal/1", "actual/ap-south/digits/20/0");
         assertThat(plan()).isEmpty();
     }
 

@@ -2,7 +2,6 @@ package io.althing.agent.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.rules.WatchView;
 import io.althing.agent.journal.Outbox;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.Cause;
@@ -19,6 +18,7 @@ import io.althing.registry.region.AgentReport;
 import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.rules.WatchView;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.NodeId;
@@ -113,7 +113,8 @@ class PolicyPlanTest {
                 changed.isEmpty() ? Optional.empty() : Optional.of(candidate),
                 Stream.concat(Stream.of(own.policy()), changed.stream()).toList(), known,
                 Policies.builtInGlobal(List.of(AP, EU, US)), new TreeMap<>(),
-                new RegionView.Reports(Optional.empty(), List.of(), Optional.of(agents), new WatchView(List.of(), List.of())),
+                new RegionView.Reports(Optional.empty(), List.of(), Optional.of(agents),
+                        new WatchView(List.of(), List.of())),
                 List.of(), List.of());
         var local = new LocalState(AP, Optional.of(own), new LocalState.Contact(0, true, 0), Map.of(), Set.of(),
                 Map.of(), Set.of(), Set.of(), Map.of(), Outbox.empty(), Map.of(), Map.of(),
