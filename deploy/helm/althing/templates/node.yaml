@@ -4,4 +4,4 @@
 # A node is ready only with a quorum, and it needs its Service to find one.
 {{ include "althing.service" (merge (dict "service" .Values.node.service "always" true) $node) }}
 ---
-{{ include "althing.workload" (merge (dict "values" .Values.node "probes" $probes "items" (dict "keys" list "tls" list "trust" list)) $node) }}
+{{ include "althing.workload" (merge (dict "values" .Values.node "replicas" 1 "sources" (list (dict "secret" (dict "name" (include "althing.secret" .)))) "probes" $probes "items" (dict "keys" list "tls" list "trust" list)) $node) }}

@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "cluster", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Form a cluster and change its members.", subcommands = {
-        ClusterInitCommand.class, ClusterAddCommand.class, ClusterReplaceCommand.class, ClusterTrustCommand.class})
+        ClusterInitCommand.class, ClusterAddCommand.class, ClusterReplaceCommand.class, ClusterTrustCommand.class,
+        ClusterSecretsCommand.class})
 public final class ClusterCommands {
     private static final int NOT_THE_COSIGNER = 421;
 
