@@ -7,6 +7,7 @@ import io.althing.codec.MalformedMessage;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
+import io.althing.registry.command.Command;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.command.Proposal;
 import java.util.ArrayList;
@@ -43,7 +44,8 @@ class ExtremeRequestsTest {
             }
         }
         assertThat(halting).as(asked + " asked, " + accepted + " accepted").isEmpty();
-        assertThat(done).hasSameSizeAs(Town.commands());
+        assertThat(Town.commands()).filteredOn(kind -> !done.contains(kind)).as("the hand-over alone writes this one")
+                .containsExactly(Command.RaiseFeatureLevel.class);
         assertThat(accepted).isGreaterThan(100);
     }
 
