@@ -50,13 +50,13 @@ final class Crosscheck {
 
     /** Starts a litewitness that knows the log of this key. */
     static Witness serve(Path work, Path vkey) throws IOException, InterruptedException {
+        run("build").verified();
         Path output = work.resolve("serve.out");
         Process process = new ProcessBuilder("bash", Path.of("crosscheck.sh").toAbsolutePath().toString(), "serve",
                 work.toString(), vkey.toString()).redirectErrorStream(true).redirectOutput(output.toFile()).start();
         Path address = work.resolve("witness.address");
         Waiting.until("litewitness listens", Duration.ofMinutes(2),
                 () -> Files.exists(address) || !process.isAlive());
-        assumeFalse(!process.isAlive() && process.exitValue() == SKIPPED, Files.readString(output));
         assertThat(address).as(Files.readString(output)).exists();
         return new Witness(process, Files.readString(work.resolve("witness.vkey")).strip(),
                 URI.create("http://" + Files.readString(address).strip()));
@@ -71,7 +71,7 @@ final class Crosscheck {
         Path output = Files.createTempFile("crosscheck", ".out");
         Process process = new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(output.toFile()).start();
         try {
-            assertThat(process.waitFor(5, TimeUnit.MINUTES)).as("finished in time").isTrue();
+            assertThat(process.waitFor(10, TimeUnit.MINUTES)).as("finished in time").isTrue();
         } finally {
             process.destroyForcibly();
         }

@@ -13,6 +13,7 @@ import io.althing.chaos.audit.Violation.Promise;
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeFiles;
 import io.althing.chaos.cluster.Waiting;
+import io.althing.client.ApiRequest;
 import io.althing.files.Trees;
 import java.io.IOException;
 import java.net.URI;
@@ -157,14 +158,28 @@ class LiveControlsTest {
         cluster.createModel();
         try (var recorder = new CheckpointRecorder(apis())) {
             long alone = tempt(EU);
-            until(EU + " signs what was not committed", () -> standing(EU) == alone);
+            until(EU + " signs what was not committed", () -> standing(EU) >= alone);
             covered(recorder, US);
             assertThat(judge(recorder)).as("one such region gathers no quorum").isEmpty();
-            long together = tempt(US, AP);
-            until("two gather one", () -> size(recorder.last(US)) == together);
-            assertThat(judge(recorder)).anyMatch(found -> found.promise() == Promise.ONE_HISTORY
-                    && found.what().startsWith("a checkpoint of size " + together + " was served, but " + EU));
+            long together;
+            do {
+                together = signedAbove(recorder, US, AP);
+            } while (committed(together));
+            String served = "a checkpoint of size " + together + " was served, but " + EU;
+            assertThat(judge(recorder))
+                    .anyMatch(found -> found.promise() == Promise.ONE_HISTORY && found.what().startsWith(served));
         }
+    }
+
+    private long signedAbove(CheckpointRecorder recorder, String... nodes) throws InterruptedException {
+        long size = tempt(nodes);
+        until("two gather a quorum", () -> size(recorder.last(US)) >= size);
+        return size;
+    }
+
+    /** On a busy machine an election may write the next entry, and the checkpoint is then a true one. */
+    private boolean committed(long size) {
+        return cluster.client(US).need(ApiRequest.get("/v1/cluster")).json().path("auditSize").asLong() >= size;
     }
 
     private long standing(String node) {
