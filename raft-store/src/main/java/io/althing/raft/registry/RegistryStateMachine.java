@@ -167,10 +167,12 @@ final class RegistryStateMachine implements ReplicatedStateMachine<Receipt>, Con
         return Optional.of(this);
     }
 
+    /** Before the cluster is formed, which its first audit entry records, a state has no rules and holds only refusals. It counts as empty. */
     @Override
     public Position position() {
         Replica now = replica;
-        return new Position(now.applier().levels().agreed(), now.applier().appliedIndex(), now.applier().auditSize(),
+        long entries = now.applier().auditSize();
+        return new Position(now.applier().levels().agreed(), entries == 0 ? 0 : now.applier().appliedIndex(), entries,
                 now.handedOverAt());
     }
 
