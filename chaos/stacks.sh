@@ -1,11 +1,12 @@
 #!/usr/bin/env bash
 # Runs Althing with real servers and real clients, on loopback. Ends with 0 if all held, and with 77 if a program cannot be installed.
 # Usage: chaos/stacks.sh models [FIRST_PORT]     four ports in a row, from 7770 by default
+#        chaos/stacks.sh envoy|haproxy [FIRST_PORT [rollbacks|weights]]     ten ports; see chaos/stacks/behind-proxy.sh
 # The programs are installed once, into ALTHING_STACKS or else target/stacks. Needs curl, jq, micromamba and python3.
 set -euo pipefail
 home=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
 stack=$home/chaos/stacks/${1:-}.sh
-[[ -f $stack ]] || { echo "usage: chaos/stacks.sh models [FIRST_PORT]" >&2; exit 2; }
+[[ -f $stack ]] || { echo "usage: chaos/stacks.sh models|envoy|haproxy [FIRST_PORT]" >&2; exit 2; }
 port=${2:-7770}
 cache=$(mkdir -p "${ALTHING_STACKS:=$home/target/stacks}" && CDPATH='' cd "$ALTHING_STACKS" && pwd)
 dir=$(mktemp -d)
@@ -47,6 +48,11 @@ need() {
 from_conda() { micromamba create -q -y -p "$cache/$1" --override-channels -c conda-forge "${@:2}"; }
 from_pypi() { { [[ -x $cache/$1/bin/python ]] || python3 -m venv "$cache/$1"; } && "$cache/$1/bin/python" -m pip install -q --no-compile "${@:2}"; }
 
+start_agent() {
+  "$home/althing" agent --config "$machine/agent.json" >>"$dir/agent.log" 2>&1 &
+  agent=$!
+}
+
 # One node and one agent, with the policy on the standard input.
 start_region() {
   althing cluster init "$dir/town" --cluster-id stacks --seed "eu-1.eu-west@127.0.0.1:$port" >/dev/null </dev/null
@@ -54,7 +60,7 @@ start_region() {
   sed -i.all 's/0\.0\.0\.0/127.0.0.1/' "$machine/node.json" "$machine/agent.json"
   cat >"$machine/policy.yaml"
   "$home/althing" node --config "$machine/node.json" >"$dir/node.log" 2>&1 &
-  "$home/althing" agent --config "$machine/agent.json" >"$dir/agent.log" 2>&1 &
+  start_agent
   soon status .link.up >/dev/null
   althing policy propose "$dir/town/global.yaml" >/dev/null
   holds "one node and one agent run" soon shows regions/eu-west/view '.policySet > 0'

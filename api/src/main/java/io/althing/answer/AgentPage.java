@@ -19,7 +19,7 @@ import java.util.Optional;
 public record AgentPage(Region region, Instant at, Optional<String> name, Optional<String> role,
         Optional<String> publicKey, Journal journal, List<Serving> serving, List<VersionRef> loading,
         List<Analysis> analyses,
-        List<String> policyFaults, List<String> troubles) {
+        List<String> policyFaults, List<String> troubles, Optional<List<Split>> splits) {
     public static final Comparator<AgentPage> LEADER_FIRST = Comparator
             .comparing(agent -> !agent.role.equals(Optional.of("leader")));
 
@@ -27,6 +27,11 @@ public record AgentPage(Region region, Instant at, Optional<String> name, Option
     public record Journal(int waiting) {}
 
     public record Serving(ModelName model, Optional<VersionId> stable, BigDecimal requestsPerSecond) {}
+
+    /** @param state written, accepted or seen */
+    public record Split(ModelName model, String router, String state, Optional<String> awaited, List<Repair> repairs) {}
+
+    public record Repair(Instant at, String found) {}
 
     public record Analysis(RolloutId rollout, String reason, Optional<String> figures) {}
 }

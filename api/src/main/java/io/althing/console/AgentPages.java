@@ -78,7 +78,7 @@ public final class AgentPages implements AutoCloseable {
      *
      * @throws IOException if it is no JSON object
      */
-    public void tell(Region region, byte[] page) throws IOException {
+    public JsonNode tell(Region region, byte[] page) throws IOException {
         if (!(Json.READER.readTree(page) instanceof ObjectNode said)) {
             throw new IOException("an object was expected");
         }
@@ -90,6 +90,7 @@ public final class AgentPages implements AutoCloseable {
             own.put(whose(said), new Told(said, now));
             remember(said);
         }
+        return said;
     }
 
     /** A watch over the same nodes, through the same connections; the caller closes it. */

@@ -9,6 +9,7 @@ import io.althing.http.Routes;
 import io.althing.registry.Table;
 import io.althing.registry.region.Genesis;
 import io.althing.registry.values.Region;
+import io.althing.store.ActivityLog;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
@@ -19,9 +20,11 @@ import java.util.Map;
 public final class AgentResource implements Resource {
     private final AgentPages pages;
     private final String own;
+    private final SplitRepairs repairs;
 
     /** @param pages closed with this */
-    public AgentResource(AgentPages pages, Region own) {
+    public AgentResource(AgentPages pages, Region own, ActivityLog activity) {
+        this.repairs = new SplitRepairs(activity);
         this.own = own.value();
         this.pages = pages;
     }
@@ -47,7 +50,9 @@ public final class AgentResource implements Resource {
             throw Problems.notPermitted(call.actor(), "the agent of " + region).asException();
         }
         try {
-            pages.tell(region, call.bytes());
+            repairs.record(region, call.actor().id(), pages.tell(region, call.bytes()));
+        } catch (IllegalArgumentException e) {
+            throw Problems.invalidField("splits", String.valueOf(e.getMessage())).asException();
         } catch (IOException e) {
             throw Problems.invalidField("body", "it is no JSON: " + e.getMessage()).asException();
         }

@@ -61,7 +61,7 @@ public final class Resources {
                 new TokenResource(api), new FreezeResource(api), new SegmentResource(), new FeatureSetResource(),
                 new AlarmResource(), new PolicyResource(), new RolloutResource(), new RollbackVoteResource(),
                 new HistoryResource(api, history),
-                new AuditResource(audit.search()), new AgentResource(agents, api.region()),
+                new AuditResource(audit.search()), new AgentResource(agents, api.region(), api.activity()),
                 new ConsoleResource(api, audit.search(), agents),
                 new ArchiveResource(audit.archive()), new StateResource(api, checkpoints),
                 new ClusterResource(api, group.membership(), history), new ReplicaResource(api, group.replica()),

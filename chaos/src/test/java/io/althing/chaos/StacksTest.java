@@ -12,6 +12,8 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real servers and real clients, by {@code chaos/stacks.sh}. The first run installs them. */
 @Tag("long")
@@ -29,6 +31,20 @@ class StacksTest {
             assumeTrue(!exit.equals(NOT_INSTALLED), "the real programs are not tested: " + script.output());
             assertThat(exit).as(script.output()).hasValue(0);
             assertThat(script.output()).contains("requests, none failed");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"envoy", "haproxy"})
+    void a_good_version_is_rolled_out_and_a_bad_one_back_behind_the_proxy_of_a_guide(String proxy,
+            @TempDir Path directory) throws Exception {
+        try (var processes = new Processes()) {
+            Processes.Running script = processes.start("stacks", directory.resolve("stacks.log"),
+                    List.of("./stacks.sh", proxy, "" + FreePorts.consecutive(10)));
+            OptionalInt exit = script.exitCode(Duration.ofMinutes(10));
+
+            assumeTrue(!exit.equals(NOT_INSTALLED), proxy + " is not tested: " + script.output());
+            assertThat(exit).as(script.output()).hasValue(0);
         }
     }
 }

@@ -94,7 +94,8 @@ public final class ActivityLog {
         }
     }
 
-    private CompletableFuture<Boolean> commit(String id, Activity activity) {
+    /** Says whether the audit log has taken it. Repeating it under its id adds nothing. */
+    public CompletableFuture<Boolean> commit(String id, Activity activity) {
         return store.propose(proposal(id, List.of(activity)), PATIENCE)
                 .thenApply(receipt -> receipt.rejection().isEmpty()).exceptionally(_ -> false);
     }

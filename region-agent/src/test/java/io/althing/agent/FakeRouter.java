@@ -11,6 +11,7 @@ import io.althing.serving.route.OnProbation;
 import io.althing.serving.route.RouteTarget;
 import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.RouterUnavailableException;
+import io.althing.serving.route.SplitState;
 import io.althing.serving.route.TrafficRouter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,6 +34,9 @@ final class FakeRouter implements TrafficRouter {
     /** Whether it is a gateway, which can fall back. */
     boolean fallsBack;
     Optional<OnProbation> probation = Optional.empty();
+    RouterCapabilities capabilities = new RouterCapabilities("fake", 1, RouterCapabilities.Stickiness.BY_UNIT,
+            RouterCapabilities.Observation.EXTERNAL);
+    SplitState split = SplitState.SEEN;
     private boolean broken;
     private boolean stuck;
     private boolean late;
@@ -181,8 +185,12 @@ final class FakeRouter implements TrafficRouter {
 
     @Override
     public RouterCapabilities capabilities() {
-        return new RouterCapabilities("fake", 1, RouterCapabilities.Stickiness.BY_UNIT,
-                RouterCapabilities.Observation.EXTERNAL);
+        return capabilities;
+    }
+
+    @Override
+    public SplitState split(ModelName model) {
+        return split;
     }
 
     @Override

@@ -125,6 +125,17 @@ class OwnRouterTest {
     }
 
     @Test
+    void a_weight_that_somebody_else_set_is_repaired_and_shown() {
+        ActualWeights before = router.actual(DIGITS);
+        router.apply(new RouteTarget(DIGITS, before.index(), before.stable(), before.canary().map(own -> own.at(5000))));
+        world.passes(12_000);
+
+        assertThat(router.weight(DIGITS)).isEqualTo(2500);
+        assertThat(world.station(AP).status().splits().getFirst().state().repairs()).singleElement().asString()
+                .contains("v1 and v2 at 50");
+    }
+
+    @Test
     void a_canary_that_somebody_else_took_from_the_router_is_not_put_back() {
         router.apply(new RouteTarget(DIGITS, 0, Optional.of(V1), Optional.empty()));
         world.passes(12_000);

@@ -143,7 +143,9 @@ public abstract class ProxyRouter implements TrafficRouter {
         synchronized (fenced) {
             if (!meant.containsKey(model)) {
                 read(model).ifPresent(found -> {
-                    fenced.learn(model, _ -> found);
+                    // its index may be of another cluster
+                    fenced.learn(model, believed -> new ActualWeights(model, believed.index(), found.stable(),
+                            found.canary(), Optional.empty()));
                     mean(found);
                 });
             }

@@ -1,6 +1,8 @@
 package io.althing.serving.route;
 
 import io.althing.registry.CanaryShare;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -21,9 +23,40 @@ public final class Bucketing {
 
     private Bucketing() {}
 
+    /** The hash of a proxy that has no MurmurHash3. A salt names it by its beginning, so whoever has the salt finds the proxy's places. */
+    public enum Hash {
+        /** XXH64 with seed 0, unsigned, as in Envoy. */
+        XXH64("xxh64-"),
+        /** The same without its highest bit, since HAProxy's numbers are signed. */
+        XXH63("xxh63-");
+
+        private final String prefix;
+
+        Hash(String prefix) {
+            this.prefix = prefix;
+        }
+
+        /** With the salt that the proxy gets; that needs no quoting. */
+        public CanaryShare salted(CanaryShare share) {
+            return new CanaryShare(share.rollout(), share.version(), share.weightBasisPoints(),
+                    prefix + URLEncoder.encode(share.salt(), StandardCharsets.UTF_8), share.mirrored());
+        }
+
+        /** The salt from which {@link #salted} made this one. */
+        public String unsalted(String salt) {
+            return URLDecoder.decode(salt.substring(Math.min(prefix.length(), salt.length())), StandardCharsets.UTF_8);
+        }
+    }
+
     /** The place of a unit under a salt, 0…9999. */
     public static int bucket(String salt, String unit) {
         byte[] key = (salt + ":" + unit).getBytes(StandardCharsets.UTF_8);
+        if (salt.startsWith(Hash.XXH64.prefix)) {
+            return (int) Long.remainderUnsigned(XxHash64.of(key), BUCKETS);
+        }
+        if (salt.startsWith(Hash.XXH63.prefix)) {
+            return (int) ((XxHash64.of(key) & Long.MAX_VALUE) % BUCKETS);
+        }
         return Integer.remainderUnsigned(murmur3(key, 0), BUCKETS);
     }
 

@@ -52,7 +52,7 @@ public final class Fenced {
     }
 
     /**
-     * Replaces what is believed to be active by what the adapter finds; the highest index stays, unless it finds a change that got no answer. No
+     * Replaces what is believed to be active by what the adapter finds; the highest index stays, unless it finds a later one or a change that got no answer. No
      * move waits for the adapter, and a belief that changed meanwhile is kept.
      */
     public void learn(ModelName model, UnaryOperator<ActualWeights> find) {
@@ -62,7 +62,7 @@ public final class Fenced {
             Optional<ActualWeights> made = Optional.ofNullable(unanswered.get(model))
                     .filter(sent -> sameTraffic(sent, found));
             ActualWeights served = made.orElse(found);
-            long highest = Math.max(believed.index(), made.map(ActualWeights::index).orElse(-1L));
+            long highest = Math.max(believed.index(), served.index());
             if (routes.replace(model, believed,
                     new ActualWeights(model, highest, served.stable(), served.canary(), Optional.empty()))) {
                 made.ifPresent(sent -> moved(sent, sent));

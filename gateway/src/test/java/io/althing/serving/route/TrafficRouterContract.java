@@ -47,7 +47,7 @@ public abstract class TrafficRouterContract {
         return current.orElseThrow();
     }
 
-    final void restart() throws Exception {
+    protected final void restart() throws Exception {
         router().close();
         current = Optional.of(open());
     }
@@ -71,6 +71,25 @@ public abstract class TrafficRouterContract {
         assertThat(answer.canary()).isEqualTo(canary(7, FIRST, 500).canary());
         assertThat(router().actual(DIGITS)).isEqualTo(answer);
         assertThat(router().apply(canary(7, FIRST, 500))).isEqualTo(answer);
+    }
+
+    @Test
+    void a_router_outside_the_path_of_requests_does_not_take_a_split_for_seen_before_any_request() {
+        router().apply(canary(3, FIRST, 500));
+
+        assertThat(router().split(DIGITS).stage() == SplitState.Stage.SEEN)
+                .isEqualTo(router().capabilities().observation() == RouterCapabilities.Observation.BUILT_IN);
+    }
+
+    @Test
+    void a_rolled_back_canary_is_not_served_after_a_restart() throws Exception {
+        router().apply(canary(3, FIRST, 500));
+        router().apply(stable(4, V1));
+
+        restart();
+
+        assertThat(router().actual(DIGITS).canary()).isEmpty();
+        assertThat(router().apply(canary(3, FIRST, 500)).canary()).isEmpty();
     }
 
     @Test

@@ -17,7 +17,7 @@ public record Activity(Kind kind, Optional<String> caller, Optional<ModelName> m
         @MaxSize(300) String what, long count, Instant first, Instant last) {
     /** Each has an event of its name. */
     public enum Kind {
-        ATTEMPTS_REFUSED, ARTIFACT_UPLOADED, ARTIFACT_DELETED, LEADER_ELECTED, SNAPSHOT_TAKEN, STATE_EXPORTED, ENTRIES_ARCHIVED
+        ATTEMPTS_REFUSED, ARTIFACT_UPLOADED, ARTIFACT_DELETED, LEADER_ELECTED, SNAPSHOT_TAKEN, STATE_EXPORTED, ENTRIES_ARCHIVED, SPLIT_REPAIRED
     }
 
     /** This and later occurrences. */
@@ -34,6 +34,7 @@ public record Activity(Kind kind, Optional<String> caller, Optional<ModelName> m
             case SNAPSHOT_TAKEN -> new Event.SnapshotTaken(this);
             case STATE_EXPORTED -> new Event.StateExported(this);
             case ENTRIES_ARCHIVED -> new Event.EntriesArchived(this);
+            case SPLIT_REPAIRED -> new Event.SplitRepaired(this);
         };
     }
 

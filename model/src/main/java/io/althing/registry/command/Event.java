@@ -423,6 +423,8 @@ public sealed interface Event {
 
     record EntriesArchived(Activity activity) implements OfNode {}
 
+    record SplitRepaired(Activity activity) implements OfNode {}
+
     record FeaturesServed(Dependency features, List<Region> regions, String by) implements Event {}
 
     record FeaturesWithdrawn(Dependency features, List<Region> regions, String reason) implements Event {}

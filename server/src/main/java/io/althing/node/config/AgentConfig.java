@@ -61,7 +61,8 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         return new BackendConfig(Optional.of(List.of("*")), Optional.empty(), upstream.filter(_ -> served),
                 Optional.empty(), command.filter(_ -> served), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), upstreamRequests.filter(_ -> served),
-                modelMemory.filter(_ -> served && upstream.isEmpty()), router, prometheus, Optional.empty());
+                modelMemory.filter(_ -> served && upstream.isEmpty()), router, prometheus, Optional.empty(),
+                Optional.empty(), Optional.empty());
     }
 
     /** In the order in which they count; the last selects every model. */

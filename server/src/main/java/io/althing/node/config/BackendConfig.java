@@ -4,6 +4,8 @@ import io.althing.agent.port.VersionHost;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.router.RouterConfig;
 import io.althing.router.ServiceConfig;
+import io.althing.router.envoy.EnvoyConfig;
+import io.althing.router.haproxy.HaproxyConfig;
 import io.althing.serving.backend.Backend;
 import io.althing.serving.gateway.GatewaySettings;
 import io.althing.serving.onnx.ModelProcesses;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * An entry of {@code backends} in the agent's configuration; docs/AGENT.md has the fields.
@@ -29,7 +32,8 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         Optional<Protocol> protocol, Optional<List<String>> command, Optional<String> servedAs,
         Optional<Path> credentials, Optional<Integer> loadSeconds, Optional<Integer> timeoutSeconds,
         Optional<Integer> upstreamRequests, Optional<Integer> modelMemory, Optional<URI> router,
-        Optional<AgentConfig.Prometheus> prometheus, Optional<OpenAiSettings> openai) {
+        Optional<AgentConfig.Prometheus> prometheus, Optional<OpenAiSettings> openai,
+        Optional<EnvoyConfig> envoy, Optional<HaproxyConfig> haproxy) {
     private static final int LONGEST_LOAD_SECONDS = 86_400;
     private static final int LONGEST_REQUEST_SECONDS = 3_600;
     private static final int MOST_STREAMS = 8_192;
@@ -46,9 +50,14 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         ofServer.put("timeoutSeconds", timeoutSeconds);
         ofServer.put("upstreamRequests", upstreamRequests);
         ofServer.forEach((field, value) -> refuse(field, value, upstream.isEmpty(), "without upstream"));
+        long routers = Stream.of(router, envoy, haproxy).filter(Optional::isPresent).count();
+        if (routers > 1) {
+            throw new IllegalArgumentException("it names several routers; keep one");
+        }
         refuse("upstream", upstream, router.isPresent(), "beside router, whose service runs the models");
-        refuse("modelMemory", modelMemory, upstream.isPresent() || router.isPresent(), "unless the agent runs ONNX");
-        refuse("loadSeconds", loadSeconds, upstream.isEmpty() && router.isEmpty(), "without upstream or router");
+        refuse("upstream", upstream, routers > 0, "where a proxy sends the requests to the servers");
+        refuse("modelMemory", modelMemory, upstream.isPresent() || routers > 0, "unless the agent runs ONNX");
+        refuse("loadSeconds", loadSeconds, upstream.isEmpty() && routers == 0, "without upstream or router");
         boolean generates = protocol.equals(Optional.of(Protocol.OPENAI));
         refuse("openai", openai, !generates, "without `protocol: openai`");
         requireRange("loadSeconds", loadSeconds, LONGEST_LOAD_SECONDS);
@@ -68,7 +77,8 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
     public static BackendConfig of(List<String> models, Protocol protocol, URI upstream) {
         return new BackendConfig(Optional.of(models), Optional.empty(), Optional.of(upstream), Optional.of(protocol),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
+                Optional.empty(), Optional.empty());
     }
 
     private static void requireSelector(List<String> models, List<String> tags) {
@@ -98,7 +108,8 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
 
     /** Who splits the traffic, if not the gateway. */
     public Optional<RouterConfig> steered() {
-        return router.map(ServiceConfig::new);
+        return Stream.<Optional<? extends RouterConfig>>of(router.map(ServiceConfig::new), envoy, haproxy)
+                .<RouterConfig>flatMap(Optional::stream).findFirst();
     }
 
     public RegionPolicy.Selector selector() {
@@ -140,6 +151,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
     BackendConfig beside(Path file) {
         return new BackendConfig(models, tags, upstream, protocol, command, servedAs,
                 credentials.map(file::resolveSibling), loadSeconds, timeoutSeconds, upstreamRequests, modelMemory,
-                router, prometheus.map(own -> own.beside(file)), openai.map(own -> own.in(file.resolveSibling(""))));
+                router, prometheus.map(own -> own.beside(file)), openai.map(own -> own.in(file.resolveSibling(""))),
+                envoy.map(own -> own.beside(file)), haproxy);
     }
 }
