@@ -32,7 +32,9 @@ import java.util.stream.Stream;
  * their users, and as long as hardly any request goes astray. Any thread.
  */
 public final class LogProof {
-    /** For so long a request may still come under the split before: proxies and their logs lag. */
+    /** Proxies and their logs lag so much. A later request under another split holds the proof up for as long. */
+    private static final long LAG = Duration.ofSeconds(1).toNanos();
+    /** A request under another split has gone astray if it began so long after the change. */
     private static final long GRACE = Duration.ofSeconds(5).toNanos();
     /** Strays are forgotten after two spans, each of so much time and so many requests. */
     private static final long SPAN = Duration.ofSeconds(10).toNanos();
@@ -70,11 +72,13 @@ public final class LogProof {
         Span earlier = new Span(0, 0, 0);
         Span span;
         String stray = "";
+        long unsettledUntil;
 
         Model(SequencedMap<String, ActualWeights> tags, ActualWeights split, long since) {
             this.tags = tags;
             this.split = split;
             this.since = since;
+            this.unsettledUntil = since;
             this.span = new Span(since, 0, 0);
         }
 
@@ -123,7 +127,11 @@ public final class LogProof {
         long now = nanoClock.getAsLong();
         Optional<ActualWeights> split = Optional.ofNullable(model.tags.get(request.tag()));
         boolean current = split.filter(own -> ProxyRouter.sameTraffic(own, model.split)).isPresent();
-        if (!current && now - Duration.ofMillis(request.millis()).toNanos() - model.since > GRACE) {
+        long late = now - Duration.ofMillis(request.millis()).toNanos() - model.since;
+        if (!current && (late > LAG || split.isEmpty())) {
+            model.unsettledUntil = now + LAG;
+        }
+        if (!current && late > GRACE) {
             model.stray = "one went to " + shortened(request.upstream()) + " by another split";
             model.count(true, now);
         } else if (split.flatMap(ActualWeights::stable).isPresent()) {
@@ -181,7 +189,9 @@ public final class LogProof {
         Optional<VersionId> unseen = model.split.canary().map(CanaryShare::version)
                 .filter(_ -> weight > 0 && !model.seen.contains(Arm.CANARY)).or(() -> model.split.stable()
                         .filter(_ -> weight < Bucketing.BUCKETS && !model.seen.contains(Arm.STABLE)));
-        return model.doubt().or(() -> unseen.map(version -> "the proxy's log has no request for " + version + " yet"))
+        boolean unsettled = nanoClock.getAsLong() - model.unsettledUntil < 0;
+        return model.doubt().or(() -> Optional.of("a proxy still routes by another split").filter(_ -> unsettled))
+                .or(() -> unseen.map(version -> "the proxy's log has no request for " + version + " yet"))
                 .map(why -> new SplitState(SplitState.Stage.ACCEPTED, why, List.of())).orElse(SplitState.SEEN);
     }
 
