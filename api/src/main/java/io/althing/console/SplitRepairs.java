@@ -36,7 +36,8 @@ final class SplitRepairs {
             for (JsonNode repair : split.path("repairs")) {
                 var model = new ModelName(split.path("model").asText());
                 Instant at = time(repair);
-                String id = "repair/" + Integer.toHexString((region + "/" + model).hashCode()) + "/" + at.toEpochMilli();
+                String id = "repair/" + Integer.toHexString((region + "/" + model).hashCode()) + "/"
+                        + at.toEpochMilli();
                 if (isNews(at, now) && known.size() < MOST_KNOWN && known.putIfAbsent(id, at) == null) {
                     String what = Texts.beginning("in " + region + ", " + repair.path("found").asText(), MOST_WORDS);
                     var _ = log.commit(id, new Activity(Activity.Kind.SPLIT_REPAIRED, Optional.of(agent),

@@ -127,7 +127,8 @@ class OwnRouterTest {
     @Test
     void a_weight_that_somebody_else_set_is_repaired_and_shown() {
         ActualWeights before = router.actual(DIGITS);
-        router.apply(new RouteTarget(DIGITS, before.index(), before.stable(), before.canary().map(own -> own.at(5000))));
+        router.apply(
+                new RouteTarget(DIGITS, before.index(), before.stable(), before.canary().map(own -> own.at(5000))));
         world.passes(12_000);
 
         assertThat(router.weight(DIGITS)).isEqualTo(2500);

@@ -34,8 +34,9 @@ class LogProofTest {
     private void users(String tag, int count, IntFunction<String> version) {
         for (int user = 0; user < count; user++) {
             int place = Bucketing.bucket(Bucketing.Hash.XXH64.salted(QUARTER).salt(), "user-" + user);
-            proof.take(new LoggedRequest("digits", tag, version.apply(place), 200, false, 3, Optional.of("user-" + user),
-                    Optional.empty(), Optional.empty()));
+            proof.take(
+                    new LoggedRequest("digits", tag, version.apply(place), 200, false, 3, Optional.of("user-" + user),
+                            Optional.empty(), Optional.empty()));
         }
     }
 

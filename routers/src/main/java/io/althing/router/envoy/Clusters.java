@@ -100,7 +100,8 @@ final class Clusters implements VersionHost, AutoCloseable {
     }
 
     private Optional<String> unready(String server, ModelName model, VersionId version) {
-        URI address = URI.create("http://" + server + filled(config.ready().orElse("/v2/health/ready"), model, version));
+        URI address = URI
+                .create("http://" + server + filled(config.ready().orElse("/v2/health/ready"), model, version));
         try {
             int status = Http.send(http, HttpRequest.newBuilder(address).version(HttpClient.Version.HTTP_1_1)
                     .timeout(PATIENCE).build(), HttpResponse.BodyHandlers.discarding()).statusCode();

@@ -27,7 +27,8 @@ public record EnvoyConfig(String listen, String server, Optional<String> path, O
                     "listen is open to other machines, whose logs could roll versions back; give token");
         }
         if (!server.contains("$version") && !server.contains("$reference")) {
-            throw new IllegalArgumentException("server is the same for all versions; name $version or $reference in it");
+            throw new IllegalArgumentException(
+                    "server is the same for all versions; name $version or $reference in it");
         }
         if (path.filter(own -> !own.startsWith("/") || !own.contains("$model")).isPresent()) {
             throw new IllegalArgumentException("path must begin with / and name $model, as in /v2/models/$model");

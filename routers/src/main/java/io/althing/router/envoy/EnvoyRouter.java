@@ -26,7 +26,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -34,7 +39,8 @@ import java.util.stream.Stream;
  * After a restart it serves each model's last stable version, without a canary.
  */
 final class EnvoyRouter extends ProxyRouter {
-    private static final int LONGEST_BODY = 8 << 20;
+    private static final int LONGEST_BODY = 1 << 20;
+    private static final int WAITING_LOGS = 64;
     private static final int SERVE_MILLIS = 200;
 
     private final EnvoyConfig config;
@@ -46,6 +52,9 @@ final class EnvoyRouter extends ProxyRouter {
     private final Map<ModelName, ActualWeights> splits = new ConcurrentHashMap<>();
     /** The addresses from which an Envoy has shown the token. Its logger cannot. */
     private final Set<String> admitted = ConcurrentHashMap.newKeySet();
+    /** Logs are counted beside the event loop, so that no rollback waits behind them. */
+    private final ExecutorService reader = new ThreadPoolExecutor(1, 1, 0, TimeUnit.SECONDS,
+            new ArrayBlockingQueue<>(WAITING_LOGS), Thread.ofPlatform().name("envoy-logs").daemon().factory());
     private final HttpServer server;
     private final long timer;
     private volatile Optional<String> logFault = Optional.empty();
@@ -122,13 +131,22 @@ final class EnvoyRouter extends ProxyRouter {
             var _ = call.response().setStatusCode(401).end();
             return;
         }
+        byte[] export = body(call).getBytes();
         try {
-            AccessLogs.read(body(call).getBytes()).forEach(proof::take);
-            logFault = Optional.empty();
+            reader.execute(() -> count(export, host));
             var _ = call.response().end();
+        } catch (RejectedExecutionException e) {
+            logFault = Optional.of("the agent cannot keep up with the access logs, and leaves some out");
+            var _ = call.response().setStatusCode(503).end();
+        }
+    }
+
+    private void count(byte[] export, String host) {
+        try {
+            AccessLogs.read(export).forEach(proof::take);
+            logFault = Optional.empty();
         } catch (IllegalArgumentException e) {
             logFault = Optional.of("the access log of the Envoy at " + host + " cannot be read: " + e.getMessage());
-            var _ = call.response().setStatusCode(400).end();
         }
     }
 
@@ -179,6 +197,7 @@ final class EnvoyRouter extends ProxyRouter {
     public void close() {
         vertx.cancelTimer(timer);
         server.close().toCompletionStage().toCompletableFuture().join();
+        reader.shutdownNow();
         clusters.close();
         super.close();
     }

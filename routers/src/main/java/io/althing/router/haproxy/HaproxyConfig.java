@@ -23,7 +23,8 @@ public record HaproxyConfig(List<String> sockets, Path map, String listen) imple
         sockets.stream().filter(socket -> !socket.startsWith("/"))
                 .forEach(socket -> Listening.address("a socket that is no absolute path", socket));
         if (!map.toString().matches("/[^\\s;\\\\]+")) {
-            throw new IllegalArgumentException("map must be the absolute path in HAProxy's configuration, without spaces");
+            throw new IllegalArgumentException(
+                    "map must be the absolute path in HAProxy's configuration, without spaces");
         }
         var _ = Listening.address("listen", listen);
     }

@@ -77,7 +77,8 @@ record RuntimeApi(String socket, Path map) {
         try {
             return answer.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("it does not answer (" + (e.getCause() == null ? "time is up" : e.getCause()) + ")", e);
+            throw new IOException("it does not answer (" + (e.getCause() == null ? "time is up" : e.getCause()) + ")",
+                    e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
