@@ -6,6 +6,7 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.althing.agent.port.Observations;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.command.Command;
@@ -126,6 +127,9 @@ class OwnRouterTest {
 
     @Test
     void a_weight_that_somebody_else_set_is_repaired_and_shown() {
+        world.station(AP).traffic.counting = Observations.Counting.REQUESTS;
+        world.station(AP).restart();
+        world.passes(2_000);
         ActualWeights before = router.actual(DIGITS);
         router.apply(
                 new RouteTarget(DIGITS, before.index(), before.stable(), before.canary().map(own -> own.at(5000))));

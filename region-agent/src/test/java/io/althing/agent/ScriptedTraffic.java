@@ -35,6 +35,7 @@ final class ScriptedTraffic implements Observations {
     final Set<VersionId> failing = new HashSet<>();
     /** What the next check sees of single requests. */
     final List<Sighting> seen = new ArrayList<>();
+    Counting counting = Counting.UNITS;
     private final Map<String, Double> carried = new HashMap<>();
     private final Map<String, Queue<Due>> labels = new HashMap<>();
     private long window;
@@ -48,6 +49,11 @@ final class ScriptedTraffic implements Observations {
         this.accuracy = accuracy;
         this.drainedAt = nanos.getAsLong();
         this.outsideAt = nanos.getAsLong();
+    }
+
+    @Override
+    public Counting counting() {
+        return counting;
     }
 
     @Override
