@@ -10,7 +10,7 @@ import io.althing.registry.TableScan;
 import io.althing.registry.artifact.Artifact;
 import io.althing.registry.catalog.StoredFile;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Retention;
+import io.althing.registry.rules.standing.Retention;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.Sha256;

@@ -7,7 +7,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.catalog.DeclaredStage;
-import io.althing.registry.rules.Segments;
+import io.althing.registry.rules.catalog.Segments;
 import io.althing.registry.values.ModelName;
 import java.util.HashMap;
 import java.util.Map;

@@ -12,7 +12,7 @@ import io.althing.registry.catalog.DeclaredStage;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.catalog.StoredFile;
 import io.althing.registry.catalog.Tag;
-import io.althing.registry.rules.Pointers;
+import io.althing.registry.rules.catalog.Pointers;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.althing.replica;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.CommandRules;
 import io.althing.registry.command.Proposal;
-import io.althing.registry.rules.FirstPolicies;
+import io.althing.registry.rules.policy.FirstPolicies;
 import io.althing.store.Consistency;
 import io.althing.store.ForwardingStore;
 import io.althing.store.Receipt;

@@ -22,7 +22,7 @@ import io.althing.registry.command.Proposal;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Registry;
-import io.althing.registry.rules.Retention;
+import io.althing.registry.rules.standing.Retention;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.NodeId;

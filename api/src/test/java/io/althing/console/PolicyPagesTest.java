@@ -10,7 +10,7 @@ import io.althing.registry.Town;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.Region;

@@ -15,7 +15,7 @@ import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.region.JournalRef;
 import io.althing.registry.region.LocalRollback;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;

@@ -16,7 +16,7 @@ import io.althing.demo.traffic.Traffic;
 import io.althing.local.GlobalPolicyProposal;
 import io.althing.local.LocalCluster;
 import io.althing.registry.Rollout;
-import io.althing.registry.rules.ActivePolicies;
+import io.althing.registry.rules.policy.ActivePolicies;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

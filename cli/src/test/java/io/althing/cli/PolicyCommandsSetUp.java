@@ -6,7 +6,7 @@ import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.ActivePolicies;
+import io.althing.registry.rules.policy.ActivePolicies;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -6,7 +6,7 @@ import io.althing.client.ExitCode;
 import io.althing.codec.RecordJson;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.ActivePolicies;
+import io.althing.registry.rules.policy.ActivePolicies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

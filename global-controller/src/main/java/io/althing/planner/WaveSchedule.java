@@ -2,7 +2,7 @@ package io.althing.planner;
 
 import io.althing.registry.Rollout;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.rules.policy.PolicyRules;
 import io.althing.registry.values.Region;
 import java.util.Comparator;
 import java.util.List;

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;

@@ -15,10 +15,11 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.command.UnfreezeRollouts;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.InconclusiveDecisions;
-import io.althing.registry.rules.Silence;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.rules.gate.InconclusiveDecisions;
+import io.althing.registry.rules.gate.Silence;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.FreezeId;
 import io.althing.registry.values.ModelName;
@@ -168,8 +169,9 @@ class FreezeStoryTest {
         frozen(List.of(AP));
         RolloutId next = town.requests(V3);
         assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()),
-                new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, ""))).asString()
-                .contains("would end the monitoring of v2");
+                new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, "")))
+                .isInstanceOfSatisfying(Outcome.Rejected.class,
+                        no -> assertThat(no.rejection().is(RolloutRefusal.ENDS_FROZEN_MONITORING)).isTrue());
     }
 
     @Test

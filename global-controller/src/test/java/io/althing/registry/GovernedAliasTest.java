@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
-import io.althing.registry.rules.GovernedAlias;
+import io.althing.registry.rules.catalog.GovernedAlias;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.VersionId;
 import java.util.Optional;

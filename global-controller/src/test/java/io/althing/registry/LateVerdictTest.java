@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;
 import java.util.List;

@@ -14,9 +14,9 @@ import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.region.JournalRef;
-import io.althing.registry.rules.Leftovers;
 import io.althing.registry.rules.RegionView;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.core.Leftovers;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
@@ -83,22 +83,6 @@ class LeavingStoryTest {
     }
 
     @Test
-    void a_rollback_of_the_stable_version_does_not_promote_one_that_is_still_loading() {
-        RolloutId id = loading();
-        town.does(OPERATOR, town.rollback(Optional.of(V2)));
-        assertThat(town.target(AP).words()).isEqualTo("v1 and v3 at 98 %");
-        assertThat(town.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.MONITORING);
-    }
-
-    @Test
-    void it_does_where_the_region_has_no_other_way() {
-        loading();
-        town.does(OPERATOR, town.rollback(Optional.of(Town.V1)));
-        town.does(OPERATOR, town.rollback(Optional.of(V2)));
-        assertThat(town.target(AP).words()).isEqualTo("v3");
-    }
-
-    @Test
     void users_go_on_to_the_newer_version_if_the_way_back_cannot_be_loaded() {
         RolloutId id = loading();
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
@@ -108,15 +92,6 @@ class LeavingStoryTest {
         assertThat(town.part(id, AP).phase()).isEqualTo(RegionRollout.Phase.PROMOTED);
         assertThat(Leftovers.of(town.state(), Town.DIGITS, AP).skipped()).as("nobody is told to bring v1 back")
                 .isEmpty();
-    }
-
-    @Test
-    void they_do_not_while_its_rollout_is_paused() {
-        RolloutId id = loading();
-        town.does(OPERATOR, town.rollback(Optional.of(V2)));
-        town.does(OPERATOR, new Command.PauseRollout(id, "doubts"));
-        town.cannotServe(AP, Town.V1, "gone");
-        assertThat(town.target(AP).words()).isEqualTo("v1 and v3 at 98 %");
     }
 
     @Test

@@ -17,9 +17,9 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.RecordActivity;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Dependencies;
 import io.althing.registry.rules.RegionView;
-import io.althing.registry.rules.Retention;
+import io.althing.registry.rules.standing.Dependencies;
+import io.althing.registry.rules.standing.Retention;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;
@@ -263,7 +263,7 @@ public class LineageStoryTest {
         town.live(micro("v1.1", V1));
         RolloutId next = town.requests(micro("v1.2", V1));
         afterRollbackOf("v1.1");
-        assertThat(town.rollout(next).state()).isIn(Rollout.State.ROLLING_BACK, Rollout.State.ROLLED_BACK);
+        assertThat(town.rollout(next).state()).isEqualTo(Rollout.State.ABORTED);
     }
 
     @Test

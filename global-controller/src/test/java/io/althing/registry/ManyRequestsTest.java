@@ -7,8 +7,8 @@ import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.command.UnfreezeRollouts;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.FreezeId;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -28,7 +28,7 @@ class ManyRequestsTest {
         List<RolloutId> waiting = IntStream.range(0, 1000).mapToObj(this::request).toList();
         town.rollout(Town.V2);
 
-        assertThat(approve(waiting.getFirst()).toString()).contains("too-many-rollouts");
+        assertThat(Town.told(approve(waiting.getFirst()))).contains("too-many-rollouts");
     }
 
     @Test
@@ -55,7 +55,7 @@ class ManyRequestsTest {
         approve(queued);
         town.advance(town.rollout(Town.V2), Town.AP);
 
-        assertThat(approve(refused).toString()).contains("so 2 must end first; those of a1 have not begun");
+        assertThat(Town.told(approve(refused))).contains("so 2 must end first; those of a1 have not begun");
     }
 
     @Test
@@ -63,7 +63,7 @@ class ManyRequestsTest {
         List<RolloutId> requests = IntStream.range(0, 22).mapToObj(this::request).toList();
         town.advance(town.rollout(Town.V2), Town.AP);
         freeze("a*", Town.EU);
-        assertThat(approve(requests.getFirst()).toString()).contains("too-many-rollouts");
+        assertThat(Town.told(approve(requests.getFirst()))).contains("too-many-rollouts");
 
         FreezeId freeze = freeze("a*");
         assertThat(requests.stream().map(this::approve).filter(Outcome.Accepted.class::isInstance)).hasSize(20);
@@ -95,7 +95,7 @@ class ManyRequestsTest {
         RolloutId begun = town.rollout(Town.V2);
         town.advance(begun, Town.AP);
         town.does(Town.OPERATOR, new Command.PauseRollout(begun, "a look"));
-        assertThat(approve(fix).toString()).contains("too-many-rollouts", "wait for a person: digits");
+        assertThat(Town.told(approve(fix))).contains("too-many-rollouts", "wait for a person: digits");
         freeze("a1");
         approve(fix);
 
@@ -112,7 +112,7 @@ class ManyRequestsTest {
         approve(frozen);
         town.does(Town.OPERATOR, new Command.PauseRollout(frozen, "a look"));
 
-        assertThat(approve(refused).toString()).contains("too-many-rollouts").doesNotContain("Paused");
+        assertThat(Town.told(approve(refused))).contains("too-many-rollouts").doesNotContain("Paused");
     }
 
     @Test
@@ -141,7 +141,7 @@ class ManyRequestsTest {
         RolloutId other = request(1);
         town.rollout(Town.V2);
         freeze("a*", Town.EU);
-        assertThat(approve(other).toString()).contains("too-many-rollouts").doesNotContain("Frozen ones");
+        assertThat(Town.told(approve(other))).contains("too-many-rollouts").doesNotContain("Frozen ones");
     }
 
     @Test
@@ -149,7 +149,7 @@ class ManyRequestsTest {
         RolloutId other = request(1);
         town.advance(town.rollout(Town.V2), Town.AP);
         freeze("digits");
-        assertThat(approve(other).toString()).contains("too-many-rollouts");
+        assertThat(Town.told(approve(other))).contains("too-many-rollouts");
     }
 
     @Test

@@ -259,11 +259,11 @@ class MonitoringStoryTest {
         var vote = new RollbackVoteId(town.ulid());
         failsIn(Town.AP, id, vote);
         var yes = new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, "");
-        assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()), yes).toString())
+        assertThat(Town.told(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()), yes)))
                 .contains("the regions vote on a rollback of v2");
         town.passes(30_000);
         assertThat(state(id)).isEqualTo(Rollout.State.PAUSED);
-        assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()), yes).toString())
+        assertThat(Town.told(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()), yes)))
                 .contains("has not ended");
         town.does(Town.OPERATOR, new Command.AbortRollout(id, ""));
         town.confirmAll();

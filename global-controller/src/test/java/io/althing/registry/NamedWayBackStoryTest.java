@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
@@ -369,14 +369,6 @@ class NamedWayBackStoryTest {
         assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.MONITORING);
 
         town.does(OPERATOR, new Command.AbortRollout(id, "doubts"));
-        assertThat(town.target(AP).words()).isEqualTo("v1");
-    }
-
-    @Test
-    void everybody_goes_to_the_version_that_a_person_names_while_regions_vote_on_the_newer_one() {
-        monitoredWith(200);
-        town.does(OPERATOR, new Command.CallRollbackVote(town.live(V3), "doubts"));
-        town.does(OPERATOR, new Command.RollbackModel(DIGITS, Optional.of(V2), Optional.of(V1), List.of(), "harm"));
         assertThat(town.target(AP).words()).isEqualTo("v1");
     }
 

@@ -12,7 +12,7 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.RolloutId;
 import java.time.Duration;

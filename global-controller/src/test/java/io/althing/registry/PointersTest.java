@@ -12,7 +12,7 @@ import io.althing.registry.catalog.DeclaredStage;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
-import io.althing.registry.rules.Pointers;
+import io.althing.registry.rules.catalog.Pointers;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.VersionId;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
-import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.rules.policy.PolicyRules;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RollbackVoteId;

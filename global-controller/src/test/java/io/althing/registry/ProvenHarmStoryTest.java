@@ -16,7 +16,7 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.GlobalPolicy.AbortScope;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;
@@ -359,7 +359,7 @@ class ProvenHarmStoryTest {
         town.live(V2);
         town.rollout(V3);
         rollBack(V3);
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).toString())
+        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail())
                 .contains("v3 is already rolled back", "name it");
     }
 
@@ -368,7 +368,7 @@ class ProvenHarmStoryTest {
         town.advance(town.rollout(V2, AP), AP);
         town.absent(AP);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.of(V2))).toString())
+        assertThat(town.refused(OPERATOR, town.rollback(Optional.of(V2))).detail())
                 .contains("Not confirmed yet by ap-south");
     }
 

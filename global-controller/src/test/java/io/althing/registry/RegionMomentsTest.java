@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.RolloutId;
 import java.nio.charset.StandardCharsets;

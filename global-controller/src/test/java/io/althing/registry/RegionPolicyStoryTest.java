@@ -10,7 +10,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
@@ -178,7 +178,7 @@ class RegionPolicyStoryTest {
         RolloutId ap = town.rollout(V2, Town.AP);
         town.promote(ap, Town.AP);
         assertThat(town.refused(Town.OPERATOR, new Command.RequestRollout(new RolloutId(town.ulid()), Town.DIGITS,
-                Town.V3, List.of(Town.EU), "")).detail()).contains("[v1, v2]");
+                Town.V3, List.of(Town.EU), "")).detail()).contains("serve v1, v2");
         town.rollout(V2, Town.EU);
     }
 

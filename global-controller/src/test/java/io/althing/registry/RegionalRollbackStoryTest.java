@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Targets;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;
 import java.util.List;
@@ -180,8 +180,8 @@ class RegionalRollbackStoryTest {
         RolloutId next = town.requests(V2, EU);
         town.does(OPERATOR, town.rollback(Optional.of(V2), AP));
 
-        assertThat(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()),
-                new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, "")).toString())
+        assertThat(Town.told(town.asks(Town.APPROVER, Optional.of(town.rollout(next).revision()),
+                new Command.ApproveRollout(next, Command.ApprovalMeaning.APPROVE, ""))))
                 .contains("no region of this rollout can begin", "requires that ap-south");
         assertThat(town.rollout(first).state()).isEqualTo(Rollout.State.MONITORING);
     }

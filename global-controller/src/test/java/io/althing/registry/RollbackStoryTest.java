@@ -3,7 +3,7 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;

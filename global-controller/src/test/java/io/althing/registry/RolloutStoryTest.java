@@ -8,7 +8,7 @@ import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.GitCommit;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;

@@ -17,7 +17,7 @@ import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.command.UnfreezeRollouts;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.RegionView;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.FreezeId;
 import io.althing.registry.values.ModelName;

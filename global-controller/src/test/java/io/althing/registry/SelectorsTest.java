@@ -3,8 +3,8 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.ModelPolicies;
-import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.rules.policy.ModelPolicies;
+import io.althing.registry.rules.policy.PolicyRules;
 import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Map;

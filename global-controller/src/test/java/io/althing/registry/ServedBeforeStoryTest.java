@@ -16,7 +16,7 @@ import io.althing.registry.command.CommandRules;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;

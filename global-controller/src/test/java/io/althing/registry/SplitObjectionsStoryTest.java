@@ -9,7 +9,7 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.PolicySet;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;

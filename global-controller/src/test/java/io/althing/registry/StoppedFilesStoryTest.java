@@ -8,7 +8,7 @@ import io.althing.registry.catalog.DeclaredStage;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Retention;
+import io.althing.registry.rules.standing.Retention;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
-import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;

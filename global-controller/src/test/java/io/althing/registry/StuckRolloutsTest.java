@@ -9,7 +9,7 @@ import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;

@@ -14,7 +14,7 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.region.Applied;
 import io.althing.registry.region.Genesis;
 import io.althing.registry.rules.Registry;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.ModelName;
@@ -391,5 +391,11 @@ public final class Town {
     /** A fresh identity. */
     public String ulid() {
         return "01JAAAAAAAAAAAAAAAAAAAA" + (char) ('A' + ids / 100) + String.format(Locale.ROOT, "%02d", ids++ % 100);
+    }
+
+    /** The rule of a refusal that is one for now, and its sentence. */
+    public static String told(Outcome outcome) {
+        Rejection rejection = ((Outcome.Rejected) outcome).rejection();
+        return (rejection instanceof Rejection.NotNow now ? now.rule() + ": " : "") + rejection.detail();
     }
 }

@@ -5,8 +5,8 @@ import static io.althing.registry.Town.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.command.Command;
-import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import java.util.List;

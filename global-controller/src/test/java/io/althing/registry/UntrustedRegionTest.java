@@ -3,7 +3,7 @@ package io.althing.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.rules.VoteCounting;
+import io.althing.registry.rules.policy.VoteCounting;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;

@@ -27,6 +27,12 @@ public sealed interface Cause {
     /** A sentence that an earlier release stored, and what the conversion of its state found in it. */
     record Converted(String text, List<Cause> meanings) implements Cause {}
 
+    /** A command was refused because of what a region waits for. */
+    record Waits(Wait reason) implements Cause {}
+
+    /** How a person can take a region out of a rollout. */
+    record WayOut(Wait.Exit exit) implements Cause {}
+
     /** Why a command was refused. */
     record Refused(String kind, List<Cause> facts) implements Cause {
         /** @param facts causes, names and numbers; a collection of names is one fact, and an empty {@code Optional} says nothing */

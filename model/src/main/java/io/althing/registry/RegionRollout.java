@@ -9,10 +9,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
- * A rollout in one region.
+ * A rollout in one region, in the flat form that is stored and that the API and the agents read. Its {@link #state} has the same as a {@link Part}.
  *
  * @param previous what the region serves to those who do not get the rollout's version, or served when it left the rollout
  * @param step index into the policy's steps of the active weight; -1 before the first
@@ -105,21 +104,6 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
         return phase == Phase.MONITORING || phase == Phase.PROMOTED;
     }
 
-    public RegionRollout advanced(int toStep, int weight, long since, Phase next, long index) {
-        return new RegionRollout(rollout, region, next, previous, toStep, weight, since, passed, lifted, outside,
-                outsideUntil,
-                promotable,
-                lastCheck, policy, validated, findings, slow, gradual, recovery, cause, index);
-    }
-
-    public RegionRollout passed(int passedStep, boolean nowPromotable, long check, long index) {
-        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince,
-                Math.max(passed, passedStep), lifted, outside, outsideUntil, promotable || nowPromotable,
-                Math.max(lastCheck, check),
-                policy,
-                validated, findings, slow, gradual, recovery, cause, index);
-    }
-
     /** Whether only the registry's gates stand between the region and its next step. */
     public boolean stepPassed() {
         return phase == Phase.CANARY && passed >= step;
@@ -130,71 +114,9 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
         return promotable && (findings.contains(Finding.INCONCLUSIVE) || findings.contains(Finding.NO_DATA));
     }
 
-    /** The region has to pass its step again. */
-    public RegionRollout unpassed(long index) {
-        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, step - 1, lifted,
-                outside, outsideUntil, promotable, lastCheck, policy, validated, findings, slow, gradual, recovery,
-                cause,
-                index);
-    }
-
-    public RegionRollout lifted(int liftedStep, long index) {
-        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, passed,
-                Math.max(lifted, liftedStep), outside, outsideUntil, promotable, lastCheck, policy, validated, findings,
-                slow,
-                gradual,
-                recovery, cause,
-                index);
-    }
-
     /** Whether a person lets the region take its next step then, although a window is closed. */
     public boolean mayPass(Instant at) {
         return outside >= step && outsideUntil.filter(end -> !at.isBefore(end)).isEmpty();
-    }
-
-    public RegionRollout let(Optional<Instant> until, long index) {
-        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, passed, lifted,
-                step, until, promotable, lastCheck, policy, validated, findings, slow, gradual, recovery, cause, index);
-    }
-
-    /** The region serves another version to those who do not get the rollout's. */
-    public RegionRollout beside(VersionId stable, long index) {
-        return new RegionRollout(rollout, region, phase, Optional.of(stable), step, weightBasisPoints, stepSince,
-                passed, lifted, outside, outsideUntil, promotable, lastCheck, policy, validated, findings, slow,
-                gradual, recovery, cause, index);
-    }
-
-    public RegionRollout found(Finding finding, long index) {
-        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, passed, lifted,
-                outside, outsideUntil, promotable, lastCheck, policy, validated,
-                Stream.concat(findings.stream(), Stream.of(finding)).distinct().toList(), slow, gradual, recovery,
-                cause,
-                index);
-    }
-
-    public RegionRollout validated(long index) {
-        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, passed, lifted,
-                outside, outsideUntil,
-                promotable, lastCheck, policy, true, findings, slow, gradual, recovery, cause, index);
-    }
-
-    public RegionRollout slowed(long index) {
-        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, passed, lifted,
-                outside, outsideUntil,
-                promotable, lastCheck, policy, validated, findings, true, gradual, recovery, cause, index);
-    }
-
-    public RegionRollout back(Cause because, boolean inSteps, Recovery watching, long check, long index) {
-        return new RegionRollout(rollout, region, Phase.ROLLED_BACK, previous, step, 0, stepSince, passed, lifted,
-                outside, outsideUntil,
-                false, Math.max(lastCheck, check), policy, validated, findings, slow, inSteps, watching, because,
-                index);
-    }
-
-    public RegionRollout recovered(Recovery outcome, long index) {
-        return new RegionRollout(rollout, region, phase, previous, step, weightBasisPoints, stepSince, passed, lifted,
-                outside, outsideUntil,
-                promotable, lastCheck, policy, validated, findings, slow, gradual, outcome, cause, index);
     }
 
     public RegionRollout because(Cause other) {

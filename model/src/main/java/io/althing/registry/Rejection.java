@@ -23,45 +23,21 @@ public sealed interface Rejection {
         return why().main() instanceof Cause.Refused refused && refused.kind().equals(kind.name());
     }
 
-    record NotFound(String noun, String id, @Told("detail") Cause why) implements Rejection {
-        public NotFound(String noun, String id, String detail) {
-            this(noun, id, new Cause.Text(detail));
-        }
-    }
+    record NotFound(String noun, String id, @Told("detail") Cause why) implements Rejection {}
 
-    record AlreadyExists(String noun, String id, @Told("detail") Cause why) implements Rejection {
-        public AlreadyExists(String noun, String id, String detail) {
-            this(noun, id, new Cause.Text(detail));
-        }
-    }
+    record AlreadyExists(String noun, String id, @Told("detail") Cause why) implements Rejection {}
 
     /** Somebody else changed it first. */
     record StaleRevision(String noun, String id, long expected, long actual, @Told("detail") Cause why)
             implements
-                Rejection {
-        public StaleRevision(String noun, String id, long expected, long actual, String detail) {
-            this(noun, id, expected, actual, new Cause.Text(detail));
-        }
-    }
+                Rejection {}
 
     /** The command needs the revision the caller saw. */
-    record RevisionRequired(String noun, String id, @Told("detail") Cause why) implements Rejection {
-        public RevisionRequired(String noun, String id, String detail) {
-            this(noun, id, new Cause.Text(detail));
-        }
-    }
+    record RevisionRequired(String noun, String id, @Told("detail") Cause why) implements Rejection {}
 
-    record NotPermitted(String actor, String act, @Told("detail") Cause why) implements Rejection {
-        public NotPermitted(String actor, String act, String detail) {
-            this(actor, act, new Cause.Text(detail));
-        }
-    }
+    record NotPermitted(String actor, String act, @Told("detail") Cause why) implements Rejection {}
 
-    record BadSignature(Region region, @Told("detail") Cause why) implements Rejection {
-        public BadSignature(Region region, String detail) {
-            this(region, new Cause.Text(detail));
-        }
-    }
+    record BadSignature(Region region, @Told("detail") Cause why) implements Rejection {}
 
     /** @param flaw what is wrong, if it is more than the value's form */
     record InvalidField(String field, String value, @Told("detail") Cause why, Optional<Flaw> flaw)
@@ -69,12 +45,6 @@ public sealed interface Rejection {
                 Rejection {
         public InvalidField(String field, String value, Cause why) {
             this(field, value, why, Optional.empty());
-        }
-        public InvalidField(String field, String value, String detail) {
-            this(field, value, new Cause.Text(detail));
-        }
-        public InvalidField(String field, String value, String detail, Optional<Flaw> flaw) {
-            this(field, value, new Cause.Text(detail), flaw);
         }
     }
 
@@ -90,12 +60,6 @@ public sealed interface Rejection {
         public NotNow(String rule, Cause why) {
             this(rule, why, Optional.empty());
         }
-        public NotNow(String rule, String detail) {
-            this(rule, new Cause.Text(detail));
-        }
-        public NotNow(String rule, String detail, Optional<Unmoved> unmoved) {
-            this(rule, new Cause.Text(detail), unmoved);
-        }
     }
 
     /**
@@ -106,18 +70,11 @@ public sealed interface Rejection {
      * @param unquarantined the version that has left already, and can still be quarantined
      */
     record Unmoved(@Told("facts") Cause cause, Optional<List<Region>> stop, Optional<VersionId> unquarantined) {
-        public Unmoved(String facts, Optional<List<Region>> stop, Optional<VersionId> unquarantined) {
-            this(new Cause.Text(facts), stop, unquarantined);
-        }
         public String facts() {
             return Sentences.of(cause);
         }
     }
 
     /** The same request id was used for another request. */
-    record RequestIdReused(String requestId, @Told("detail") Cause why) implements Rejection {
-        public RequestIdReused(String requestId, String detail) {
-            this(requestId, new Cause.Text(detail));
-        }
-    }
+    record RequestIdReused(String requestId, @Told("detail") Cause why) implements Rejection {}
 }

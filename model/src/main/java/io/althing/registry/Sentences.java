@@ -25,6 +25,8 @@ public final class Sentences {
     public static String of(Cause cause) {
         return switch (cause) {
             case Cause.Text c -> c.text();
+            case Cause.Waits c -> WaitSentences.of(c.reason());
+            case Cause.WayOut c -> WaitSentences.of(c.exit());
             case Cause.Converted c -> c.text();
             case Cause.Refused c -> Refusal.sentence(c.kind(), c.facts().stream().map(Sentences::of).toList());
             case Cause.Several c -> joined(c.causes(), Sentences::of, "; ");

@@ -16,6 +16,7 @@ public sealed interface Wait {
     String WINDOW = "window";
     String FROZEN = "frozen";
     String PERSON = "person";
+    String AGENT_ROLLED_BACK = "agent-rolled-back";
     /** Only in the API: a resumed monitoring that has seen the version fail. */
     String FAILING = "failing";
 
@@ -40,7 +41,7 @@ public sealed interface Wait {
             case Bake _ -> "bake";
             case Skew _ -> "version-skew";
             case Room _ -> "too-many-rollouts";
-            case AgentRolledBack _ -> "agent-rolled-back";
+            case AgentRolledBack _ -> AGENT_ROLLED_BACK;
             case Person _ -> PERSON;
             case Pause _ -> "pause";
             case Evidence _ -> "evidence";

@@ -6,6 +6,7 @@ import io.althing.audit.json.CanonicalJson;
 import io.althing.codec.AuditEntryCodec;
 import io.althing.codec.RecordJson;
 import io.althing.codec.StateCodec;
+import io.althing.registry.values.FreezeId;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
@@ -16,6 +17,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,9 +32,11 @@ class CauseTest {
     private static final RecordJson JSON = new RecordJson();
     private static final StateCodec ROWS = new StateCodec();
 
-    /** One cause of each kind. */
+    /** One cause of each kind, and one for each kind of wait. */
     static Stream<Cause> causes() {
-        return kinds(Cause.class).map(kind -> (Cause) sample(kind));
+        return Stream.concat(
+                kinds(Cause.class).filter(kind -> kind != Cause.Waits.class).map(kind -> (Cause) sample(kind)),
+                kinds(Wait.class).map(kind -> new Cause.Waits((Wait) sample(kind))));
     }
 
     private static Stream<Class<?>> kinds(Class<?> type) {
@@ -45,8 +49,12 @@ class CauseTest {
             return generic.getRawType() == List.class ? List.of(item, item) : Optional.of(item);
         }
         Class<?> raw = (Class<?>) type;
+        if (raw == Instant.class || raw == FreezeId.class) {
+            return raw == Instant.class ? Instant.EPOCH : new FreezeId(ULID);
+        }
         Object simple = Map
-                .<Class<?>, Object>of(String.class, "some-text", int.class, 7, long.class, 7_000L, boolean.class, true,
+                .<Class<?>, Object>of(String.class, "some-text", int.class, 7, long.class, 7_000L, Long.class, 7_000L,
+                        boolean.class, true,
                         BigDecimal.class, new BigDecimal("0.01"), Cause.class, new Cause.Promoted(),
                         RolloutId.class,
                         new RolloutId(ULID), RollbackVoteId.class, new RollbackVoteId(ULID))

@@ -9,7 +9,7 @@ import io.althing.registry.access.Subscription;
 import io.althing.registry.catalog.DeclaredStage;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
-import io.althing.registry.rules.GovernedAlias;
+import io.althing.registry.rules.catalog.GovernedAlias;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Sha256;
 import io.althing.registry.values.VersionId;

@@ -9,7 +9,7 @@ import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.serving.evidence.Arm;
 import java.time.Duration;
 import java.time.Instant;

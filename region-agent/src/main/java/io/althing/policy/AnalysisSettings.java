@@ -14,7 +14,7 @@ import io.althing.registry.policy.Boundary;
 import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;

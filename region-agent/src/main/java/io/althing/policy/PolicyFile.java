@@ -10,7 +10,7 @@ import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
-import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.rules.policy.PolicyRules;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.GitCommit;
 import io.althing.registry.values.Region;

@@ -5,7 +5,7 @@ import io.althing.registry.GlobalPolicyFile;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.command.Command;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import java.util.List;
 import java.util.Optional;

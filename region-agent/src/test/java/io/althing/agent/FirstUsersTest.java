@@ -6,8 +6,8 @@ import static io.althing.agent.World.V3;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
-import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.time.Instant;

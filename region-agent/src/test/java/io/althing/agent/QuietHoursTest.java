@@ -5,8 +5,8 @@ import static io.althing.agent.World.V1;
 import static io.althing.agent.World.V2;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.althing.registry.rules.StepGates;
 import io.althing.registry.rules.ToldWaits;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.RolloutId;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.registry.Rollout;
 import io.althing.registry.command.Command;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.RolloutId;
 import java.nio.file.Path;
 import java.time.Duration;

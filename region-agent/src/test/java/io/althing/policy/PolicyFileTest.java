@@ -8,7 +8,7 @@ import io.althing.canary.metric.MetricSettings;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Windows;
-import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.rules.policy.PolicyRules;
 import io.althing.registry.values.Region;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.rules.Registry;
-import io.althing.registry.rules.Segments;
+import io.althing.registry.rules.catalog.Segments;
 import io.althing.registry.values.ModelName;
 import java.time.Instant;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.region.Genesis;
 import io.althing.registry.region.RegionAgents;
-import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.region.Regions;
 import io.althing.store.StoreStatus;
 import java.net.URI;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import io.althing.registry.Sentences;
 import io.althing.registry.Table;
 import io.althing.registry.artifact.InterfaceChange;
 import io.althing.registry.artifact.IoSchema;
-import io.althing.registry.rules.Segments;
+import io.althing.registry.rules.catalog.Segments;
 import io.althing.registry.values.ModelName;
 import java.util.List;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.PolicySet;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.Sha256;

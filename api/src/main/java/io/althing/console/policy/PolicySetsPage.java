@@ -10,7 +10,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.PolicySet;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.GitCommit;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.Sha256;

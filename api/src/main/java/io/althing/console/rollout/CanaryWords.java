@@ -5,7 +5,7 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.values.BasisPoints;
 import java.util.Optional;
 

@@ -21,7 +21,7 @@ import io.althing.registry.Table;
 import io.althing.registry.Vote;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.command.Event;
-import io.althing.registry.rules.Segments;
+import io.althing.registry.rules.catalog.Segments;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.search.AuditSearch;

@@ -8,7 +8,7 @@ import io.althing.http.Wire;
 import io.althing.registry.Table;
 import io.althing.registry.catalog.Alias;
 import io.althing.registry.command.Command;
-import io.althing.registry.rules.Pointers;
+import io.althing.registry.rules.catalog.Pointers;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.ModelName;
 import io.althing.resource.paging.Pages;

@@ -14,7 +14,7 @@ import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.FreezeRollouts;
 import io.althing.registry.command.UnfreezeRollouts;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.FreezeId;
 import io.althing.resource.paging.Pages;
 import io.althing.resource.paging.Row;

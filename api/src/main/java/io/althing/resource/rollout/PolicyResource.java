@@ -12,7 +12,7 @@ import io.althing.registry.RegionPolicyFile;
 import io.althing.registry.Table;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.PolicySet;
-import io.althing.registry.rules.ActivePolicies;
+import io.althing.registry.rules.policy.ActivePolicies;
 import io.althing.registry.values.Region;
 import io.althing.resource.paging.Pages;
 import io.althing.resource.paging.Row;

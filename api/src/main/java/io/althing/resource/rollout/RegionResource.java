@@ -21,7 +21,7 @@ import io.althing.registry.command.Command;
 import io.althing.registry.region.Genesis;
 import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.RegionView;
-import io.althing.registry.rules.Regions;
+import io.althing.registry.rules.region.Regions;
 import io.althing.registry.values.Region;
 import io.althing.resource.paging.Pages;
 import io.althing.resource.paging.Row;

@@ -14,7 +14,7 @@ import io.althing.console.rollout.PastRollouts;
 import io.althing.registry.Clock;
 import io.althing.registry.Town;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import io.althing.page.Page;
 import io.althing.registry.Table;
 import io.althing.registry.Town;
 import io.althing.registry.command.FreezeRollouts;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.FreezeId;
 import io.althing.registry.values.RolloutId;

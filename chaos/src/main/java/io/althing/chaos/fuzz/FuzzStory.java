@@ -23,7 +23,7 @@ import io.althing.registry.policy.Finding;
 import io.althing.registry.policy.PolicySet;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.region.JournalRef;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.ModelName;

@@ -68,7 +68,7 @@ final class Holes {
                 hole("gets-ahead", "in lockstep no region waits for the others", "rules.StepGates",
                         woven("lockstep", Advices.Empty.class)),
                 hole("waits-for-the-silent", "a rollback waits for ever for a region that says nothing",
-                        "rules.RolloutEnd",
+                        "rules.Settlement",
                         woven("atDeadline", Advices.NoneOfThem.class)));
     }
 

@@ -136,7 +136,7 @@ final class Mutants {
                                 planted("innocent", RegistryState.class, ModelVersion.class, boolean.class,
                                         String.class))),
                 mutant("succeeds-early", "a rollout succeeds before its regions confirm that they serve the version",
-                        RULES + "RolloutEnd", woven("unconfirmed", Advices.NoneOfThem.class)),
+                        RULES + "Settlement", woven("unconfirmed", Advices.NoneOfThem.class)),
                 mutant("agrees-by-majority", "two of three make the first policies active", RULES
                         + "PolicyDecisions", woven("needed", Advices.AtMostTwo.class)),
                 mutant("does-not-cap-ticks", "an hour without quorum passes at once", RULES + "ClusterDecisions",

@@ -6,7 +6,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Region;
 import java.util.HashMap;
 import java.util.List;

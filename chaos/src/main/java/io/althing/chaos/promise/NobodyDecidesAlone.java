@@ -6,7 +6,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.Vote;
 import io.althing.registry.command.Event;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import java.util.function.Consumer;
 
 /** Where so many regions may lie, the word of no more than those does not take a version back everywhere. */

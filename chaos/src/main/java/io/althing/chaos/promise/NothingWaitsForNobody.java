@@ -5,7 +5,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import java.util.HashSet;

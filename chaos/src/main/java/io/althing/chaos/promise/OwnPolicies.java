@@ -5,7 +5,7 @@ import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
 import java.util.HashMap;

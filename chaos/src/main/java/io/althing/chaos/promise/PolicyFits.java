@@ -10,7 +10,7 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
 import io.althing.registry.policy.Windows;
-import io.althing.registry.rules.PolicyRules;
+import io.althing.registry.rules.policy.PolicyRules;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import java.time.Duration;

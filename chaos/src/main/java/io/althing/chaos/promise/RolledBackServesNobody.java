@@ -10,7 +10,7 @@ import io.althing.registry.Table;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
 import java.util.List;

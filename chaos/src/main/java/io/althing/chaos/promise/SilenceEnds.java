@@ -5,7 +5,7 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.PolicyState;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -6,7 +6,7 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.Wait;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.althing.registry.Table;
 import io.althing.registry.Vote;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RollbackVoteId;
 import java.util.Collection;

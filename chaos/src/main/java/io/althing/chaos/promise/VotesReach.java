@@ -8,7 +8,7 @@ import io.althing.registry.Vote;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Region;
 import java.util.HashMap;
 import java.util.List;

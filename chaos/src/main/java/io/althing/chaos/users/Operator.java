@@ -7,7 +7,7 @@ import io.althing.registry.Table;
 import io.althing.registry.Wait;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.Finding;
-import io.althing.registry.rules.StepGates;
+import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.RolloutId;
 import java.util.ArrayList;
 import java.util.List;

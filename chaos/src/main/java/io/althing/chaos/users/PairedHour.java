@@ -3,7 +3,7 @@ package io.althing.chaos.users;
 import io.althing.chaos.sim.time.Dice;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.policy.Boundary;
-import io.althing.registry.rules.VoteCounting;
+import io.althing.registry.rules.policy.VoteCounting;
 import io.althing.serving.evidence.ProbationEvidence;
 import io.althing.serving.evidence.ProbationEvidence.Result;
 import java.math.BigDecimal;

@@ -10,7 +10,7 @@ import io.althing.chaos.history.RolloutLine;
 import io.althing.client.ApiClient;
 import io.althing.client.UserError;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.rules.ActivePolicies;
+import io.althing.registry.rules.policy.ActivePolicies;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

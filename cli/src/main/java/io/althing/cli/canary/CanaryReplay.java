@@ -19,7 +19,7 @@ import io.althing.client.UserError;
 import io.althing.policy.AnalysisSettings;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.values.ModelName;
 import java.io.PrintWriter;
 import java.nio.file.Path;

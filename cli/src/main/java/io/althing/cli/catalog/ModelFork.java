@@ -16,7 +16,7 @@ import io.althing.registry.artifact.Artifact;
 import io.althing.registry.catalog.Model;
 import io.althing.registry.catalog.Tag;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.ModelPolicies;
+import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
 import java.time.Duration;

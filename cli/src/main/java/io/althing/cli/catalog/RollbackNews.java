@@ -15,7 +15,7 @@ import io.althing.registry.Segment;
 import io.althing.registry.catalog.Alias;
 import io.althing.registry.catalog.DeclaredStage;
 import io.althing.registry.catalog.Tag;
-import io.althing.registry.rules.GovernedAlias;
+import io.althing.registry.rules.catalog.GovernedAlias;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;

@@ -6,7 +6,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.command.CatalogCommand;
-import io.althing.registry.rules.GovernedAlias;
+import io.althing.registry.rules.catalog.GovernedAlias;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Texts;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.althing.client.ExitCode;
 import io.althing.client.JsonNodes;
 import io.althing.client.UserError;
 import io.althing.registry.catalog.PromptTags;
-import io.althing.registry.rules.VersionNumbers;
+import io.althing.registry.rules.catalog.VersionNumbers;
 import io.althing.registry.values.ModelName;
 import java.io.IOException;
 import java.net.URLDecoder;

@@ -10,7 +10,7 @@ import io.althing.policy.RolloutPreview;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
 import io.althing.registry.policy.Windows;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Actor;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

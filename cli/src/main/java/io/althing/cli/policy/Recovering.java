@@ -10,7 +10,7 @@ import io.althing.registry.Rollout.State;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.command.Event;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.ActivePolicies;
+import io.althing.registry.rules.policy.ActivePolicies;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.cli.PolicyCommandsSetUp;
 import io.althing.client.ExitCode;
 import io.althing.policy.PolicyFile;
-import io.althing.registry.rules.ActivePolicies;
+import io.althing.registry.rules.policy.ActivePolicies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -15,6 +15,24 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.region.Applied;
 import io.althing.registry.region.Genesis;
+import io.althing.registry.rules.catalog.CatalogEvolution;
+import io.althing.registry.rules.catalog.FeatureSets;
+import io.althing.registry.rules.catalog.FileDecisions;
+import io.althing.registry.rules.catalog.Segments;
+import io.althing.registry.rules.catalog.Subscriptions;
+import io.althing.registry.rules.cluster.TokenDecisions;
+import io.althing.registry.rules.core.Deadlines;
+import io.althing.registry.rules.core.Draft;
+import io.althing.registry.rules.core.Presence;
+import io.althing.registry.rules.gate.Freezes;
+import io.althing.registry.rules.gate.InconclusiveDecisions;
+import io.althing.registry.rules.gate.Silence;
+import io.althing.registry.rules.policy.PolicyEvolution;
+import io.althing.registry.rules.region.RegionEvolution;
+import io.althing.registry.rules.rollback.Alarms;
+import io.althing.registry.rules.rollback.LocalRollbacks;
+import io.althing.registry.rules.rollback.StandingEvolution;
+import io.althing.registry.rules.rollout.RolloutEvolution;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
@@ -140,24 +158,25 @@ final class Evolution {
             }
             case Event.RegionAdvanced e -> RolloutEvolution.advanced(draft, e, at);
             case Event.StepPassed e -> RolloutEvolution.part(draft, e.rollout(), e.region(),
-                    p -> p.passed(e.step(), e.promotable(), e.evidence().check(), at.index()));
+                    e, at);
             case Event.FindingReported e -> RolloutEvolution.found(draft, e, at);
             case Event.AnalysisExtended e -> InconclusiveDecisions.extended(draft, e);
-            case Event.EvidenceWaived e -> InconclusiveDecisions.waived(draft, e, at);
+            case Event.EvidenceWaived e -> RolloutEvolution.waived(draft, e, at);
             case Event.RolloutsFrozen e -> Freezes.frozen(draft, e, at);
             case Event.RolloutsUnfrozen e -> Freezes.unfrozen(draft, e, at);
             case Event.WindowPassed e ->
-                RolloutEvolution.step(draft, e.rollout(), e.region(), p -> p.let(e.until(), at.index()), at);
+                RolloutEvolution.step(draft, e.rollout(), e.region(), e, at);
             case Event.PauseLifted e -> RolloutEvolution.step(draft, e.rollout(), e.region(),
-                    p -> p.lifted(e.step(), at.index()), at);
+                    e, at);
             case Event.RegionRolledBack e -> RolloutEvolution.back(draft, e, at);
             case Event.RegionRecovery e -> RolloutEvolution.part(draft, e.rollout(), e.region(),
-                    p -> p.recovered(Recoveries.of(e), at.index()));
+                    e, at);
             case Event.TargetChanged e -> RolloutEvolution.target(draft, e, at);
             case Event.ActualReported e -> RolloutEvolution.actual(draft, e, at);
             case Event.RegionCannotServe e -> RolloutEvolution.unservable(draft, e, at);
             case Event.RollbackVoteOpened e -> RolloutEvolution.rollbackVote(draft, e, at);
-            case Event.VoteCast e -> RolloutEvolution.voted(draft, e);
+            case Event.VoteCast e ->
+                draft.put(Table.VOTES, Table.key(e.vote().rollbackVote(), e.vote().region()), e.vote());
             case Event.RollbackVoteSettled e -> RolloutEvolution.settled(draft, e, at);
             case Event.DeadlinePassed e -> {
                 draft.delete(Table.DEADLINES, e.deadline().key());
@@ -165,19 +184,11 @@ final class Evolution {
             }
             case Event.ModelRolledBack e -> {
                 touched(draft, e.model(), at);
-                boolean everywhere = draft.get(Table.VERSIONS, Table.key(e.model(), e.version()))
-                        .filter(v -> v.quarantineCause().isPresent() && v.revision() == at.index()).isPresent();
-                RolloutEvolution.retired(draft, e.model(), e.version(), everywhere ? List.of() : e.regions());
-                if (!everywhere) {
-                    Leftovers.stopped(draft, e.model(), e.version(), e.kept().orElseGet(List::of));
-                }
                 RolloutEvolution.takenBack(draft, e, at);
             }
-            case Event.ServingStopped e -> {
-                touched(draft, e.model(), at);
-                RolloutEvolution.stopped(draft, e);
-            }
+            case Event.ServingStopped e -> touched(draft, e.model(), at);
         }
+        StandingEvolution.apply(draft, event, at);
     }
 
     /** Agents paced their heartbeats by the former limit of silence, so a shorter one counts from now. */

@@ -21,6 +21,17 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.region.Genesis;
 import io.althing.registry.region.JournalMark;
 import io.althing.registry.region.RegionAgents;
+import io.althing.registry.rules.gate.Freezes;
+import io.althing.registry.rules.gate.InconclusiveDecisions;
+import io.althing.registry.rules.gate.Silence;
+import io.althing.registry.rules.policy.Place;
+import io.althing.registry.rules.policy.Policies;
+import io.althing.registry.rules.rollback.RollbackVoteDecisions;
+import io.althing.registry.rules.rollback.Withdrawals;
+import io.althing.registry.rules.rollout.Findings;
+import io.althing.registry.rules.standing.Copies;
+import io.althing.registry.rules.standing.Dependencies;
+import io.althing.registry.rules.standing.RollbackTarget;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.FreezeId;
 import io.althing.registry.values.ModelName;
@@ -167,15 +178,16 @@ public record RegionView(Region region, String clusterId, long index, long agree
     private static List<SegmentView> segments(RegistryState state, List<ServingTarget> targets) {
         return targets.stream().flatMap(target -> Segment.heldBy(state, target.model())
                 .map(segment -> new SegmentView(segment,
-                        SegmentRollbacks.sharedCanary(state, segment, target.region())))
+                        Copies.sharedCanary(state, segment, target.region())))
                 .stream()).toList();
     }
 
     private static SortedMap<ModelName, VersionId> back(RegistryState state, List<ServingTarget> targets) {
         var back = new TreeMap<ModelName, VersionId>();
-        targets.forEach(target -> target.stable().flatMap(stable -> RollbackTarget.onward(state, target)
-                .map(Rollout::version).or(() -> RollbackTarget.of(state, target, stable))
-                .or(() -> RollbackTarget.orCanary(state, target, stable)))
+        targets.forEach(target -> target.stable()
+                .flatMap(stable -> Withdrawals.onward(state, target).filter(_ -> Withdrawals.stranded(state, target))
+                        .map(place -> place.rollout().version()).or(() -> RollbackTarget.besideCanary(state, target))
+                        .or(() -> RollbackTarget.of(state, target, stable)))
                 .ifPresent(version -> back.put(target.model(), version)));
         return back;
     }

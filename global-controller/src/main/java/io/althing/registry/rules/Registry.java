@@ -16,6 +16,34 @@ import io.althing.registry.command.Proposal;
 import io.althing.registry.command.RecordActivity;
 import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.region.Applied;
+import io.althing.registry.rules.catalog.CatalogDecisions;
+import io.althing.registry.rules.catalog.GovernedAlias;
+import io.althing.registry.rules.catalog.ModelDecisions;
+import io.althing.registry.rules.catalog.Pointers;
+import io.althing.registry.rules.catalog.Quotas;
+import io.althing.registry.rules.cluster.ClusterDecisions;
+import io.althing.registry.rules.cluster.TokenDecisions;
+import io.althing.registry.rules.core.DecisionContext;
+import io.althing.registry.rules.core.Draft;
+import io.althing.registry.rules.gate.Freezes;
+import io.althing.registry.rules.gate.InconclusiveDecisions;
+import io.althing.registry.rules.policy.PolicyDecisions;
+import io.althing.registry.rules.region.AgentLeases;
+import io.althing.registry.rules.region.RegionDecisions;
+import io.althing.registry.rules.rollback.Aborts;
+import io.althing.registry.rules.rollback.Alarms;
+import io.althing.registry.rules.rollback.EmergencyRollback;
+import io.althing.registry.rules.rollback.LocalRollbacks;
+import io.althing.registry.rules.rollback.RollbackVoteDecisions;
+import io.althing.registry.rules.rollback.SegmentRollbacks;
+import io.althing.registry.rules.rollback.Settlement;
+import io.althing.registry.rules.rollback.StopServing;
+import io.althing.registry.rules.rollout.Approvals;
+import io.althing.registry.rules.rollout.Findings;
+import io.althing.registry.rules.rollout.RolloutRequests;
+import io.althing.registry.rules.rollout.RolloutSteps;
+import io.althing.registry.rules.rollout.ServingReports;
+import io.althing.registry.rules.rollout.UrgentRollouts;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.SignatureCheck;
@@ -86,7 +114,7 @@ public final class Registry {
      * @param deadlines so many are settled; with 0 the first that is due is given up
      */
     public Decision tick(RegistryState state, Proposal proposal, Applied at, int deadlines) {
-        var context = new DecisionContext(MovedState.of(state), proposal, at, signatures);
+        var context = new DecisionContext(MovedState.of(state), proposal, at, signatures, Evolution::apply);
         return proposal.command() instanceof Command.Tick tick
                 ? evolved(state, proposal, at,
                         completed(context, ClusterDecisions.tick(context, tick, deadlines)))
@@ -109,7 +137,7 @@ public final class Registry {
         if (beyond.isPresent()) {
             return DecisionContext.refuse(beyond.get());
         }
-        var context = new DecisionContext(state, proposal, at, signatures);
+        var context = new DecisionContext(state, proposal, at, signatures, Evolution::apply);
         return completed(context, Quotas.after(context, dispatch(context, command)));
     }
 
@@ -132,7 +160,7 @@ public final class Registry {
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
         Outcome ended = UrgentRollouts.after(context,
-                SegmentRollbacks.after(context, RolloutEnd.after(context, outcome)));
+                SegmentRollbacks.after(context, Settlement.settle(context, outcome)));
         return Alarms.after(context, Pointers.after(context, GovernedAlias.after(context, ended)));
     }
 
@@ -159,7 +187,7 @@ public final class Registry {
                 RolloutSteps.resume(context, c.rollout(), c.reason(), InconclusiveDecisions::waive);
             case Command.PromoteRollout c -> RolloutSteps.promote(context, c);
             case Command.PromoteFully c -> UrgentRollouts.promote(context, c);
-            case Command.AbortRollout c -> Rollbacks.abort(context, c);
+            case Command.AbortRollout c -> Aborts.abort(context, c);
             case Command.RollbackModel c -> EmergencyRollback.rollback(context, c);
             case Command.StopServing c -> StopServing.stop(context, c);
             case Command.ReportActual c -> ServingReports.actual(context, c);

@@ -6,6 +6,11 @@ import io.althing.registry.Rollout;
 import io.althing.registry.RolloutOutcome;
 import io.althing.registry.RolloutOutcome.Kind;
 import io.althing.registry.RolloutOutcome.Result;
+import io.althing.registry.rules.core.RollCalls;
+import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
+import io.althing.registry.rules.gate.InconclusiveDecisions;
+import io.althing.registry.rules.rollback.Settlement;
 import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +26,7 @@ public final class RolloutOutcomes {
             case AWAITING_APPROVAL -> pending(Kind.APPROVAL, List.of());
             case PAUSED -> pending(Kind.PERSON, List.of());
             case MONITORING -> {
-                if (!RolloutEnd.back(parts).isEmpty()) {
+                if (!Settlement.back(parts).isEmpty()) {
                     yield ended(Result.FAILED);
                 }
                 yield voting ? pending(Kind.VOTE, List.of()) : monitoring(state, rollout, parts);
@@ -31,7 +36,7 @@ public final class RolloutOutcomes {
             case ROLLING_BACK -> awaiting(Result.FAILED, Kind.ROLLBACK, Targets.unconfirmed(state, rollout));
             case ROLLED_BACK -> rollout.ended(parts)
                     ? ended(Result.FAILED)
-                    : awaiting(Result.FAILED, Kind.RECOVERY, RolloutEnd.silent(state, rollout));
+                    : awaiting(Result.FAILED, Kind.RECOVERY, Settlement.silent(state, rollout));
             case SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> ended(Result.FAILED);
         };
     }
@@ -39,7 +44,7 @@ public final class RolloutOutcomes {
     private static RolloutOutcome running(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
         List<Region> open = parts.stream().filter(RegionRollout::open).map(RegionRollout::region).toList();
         return open.isEmpty()
-                ? pending(Kind.CONFIRMATION, RolloutEnd.silent(state, rollout))
+                ? pending(Kind.CONFIRMATION, Settlement.silent(state, rollout))
                 : pending(Kind.STEPS, open);
     }
 
@@ -48,7 +53,7 @@ public final class RolloutOutcomes {
         List<Region> unconfirmed = Targets.unconfirmed(state, rollout);
         List<Region> awaited = parts.stream()
                 .filter(part -> unconfirmed.contains(part.region()) || InconclusiveDecisions.inMonitoring(state, part)
-                        || (part.compares() && AgentLeases.rolledBack(state, part.region(), rollout.id()).isPresent()))
+                        || (part.compares() && RollCalls.rolledBack(state, part.region(), rollout.id()).isPresent()))
                 .map(RegionRollout::region).toList();
         return awaited.isEmpty() ? ended(Result.SUCCEEDED) : pending(Kind.CONFIRMATION, awaited);
     }

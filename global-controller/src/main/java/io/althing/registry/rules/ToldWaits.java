@@ -10,6 +10,18 @@ import io.althing.registry.Wait;
 import io.althing.registry.WaitSentences;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.PolicyRanges;
+import io.althing.registry.rules.core.Presence;
+import io.althing.registry.rules.core.RollCalls;
+import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
+import io.althing.registry.rules.gate.ApprovalCount;
+import io.althing.registry.rules.gate.Freezes;
+import io.althing.registry.rules.gate.InconclusiveDecisions;
+import io.althing.registry.rules.gate.RolloutLimit;
+import io.althing.registry.rules.gate.Silence;
+import io.althing.registry.rules.gate.StepGates;
+import io.althing.registry.rules.policy.Place;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import java.time.Instant;
@@ -145,7 +157,7 @@ public final class ToldWaits {
         boolean labels = Policies.pauseAfter(place.policy(), place.part().step()) > 0 && place.policy().analysis()
                 .metrics().stream()
                 .anyMatch(rule -> rule.mode() != MetricRule.Mode.DRY_RUN && rule.labelWindowMillis().isPresent());
-        return AgentLeases.doubtingStandby(state, place.region(), place.rollout().id())
+        return RollCalls.doubtingStandby(state, place.region(), place.rollout().id())
                 .map(agent -> "Agent " + agent
                         + " holds the step up, and its status says why; stop it if it gets no users any more. ")
                 .orElse("")
@@ -210,7 +222,7 @@ public final class ToldWaits {
 
     /** A question has the words of one agent, and its answer holds for all agents of the region. */
     static Optional<String> otherAgents(RegistryState state, Place place) {
-        List<String> agents = AgentLeases.doubting(state, place.region(), place.rollout().id());
+        List<String> agents = RollCalls.doubting(state, place.region(), place.rollout().id());
         return agents.isEmpty() || place.rollout().state() != Rollout.State.PAUSED
                 || !InconclusiveDecisions.asks(state, place.part())
                         ? Optional.empty()

@@ -8,6 +8,8 @@ import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.rules.policy.ModelPolicies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import java.math.BigDecimal;

@@ -4,7 +4,7 @@ import io.althing.agent.plan.Gating;
 import io.althing.canary.StepStart;
 import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -12,7 +12,7 @@ import io.althing.registry.command.Command;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.VoteCounting;
+import io.althing.registry.rules.policy.VoteCounting;
 import io.althing.registry.values.Blob;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;

@@ -4,7 +4,7 @@ import io.althing.canary.StepStart;
 import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import java.util.List;
 
 /** The metrics that decide anything: all but those with {@code dryRun}. */

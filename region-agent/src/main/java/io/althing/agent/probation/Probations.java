@@ -18,7 +18,7 @@ import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.region.JournalRef;
 import io.althing.registry.rules.RegionView;
-import io.althing.registry.rules.VoteCounting;
+import io.althing.registry.rules.policy.VoteCounting;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.Signature;

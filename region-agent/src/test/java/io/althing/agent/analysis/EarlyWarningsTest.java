@@ -12,7 +12,7 @@ import io.althing.earlywarning.RequestWatch;
 import io.althing.earlywarning.Trace;
 import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.policy.Finding;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.RolloutId;
 import io.althing.serving.evidence.Arm;
 import io.althing.serving.oip.RequestMetrics;

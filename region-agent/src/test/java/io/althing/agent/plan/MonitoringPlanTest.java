@@ -6,14 +6,15 @@ import io.althing.agent.journal.Outbox;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Cause;
+import io.althing.registry.Part;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
 import io.althing.registry.rules.RegionView;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
@@ -137,8 +138,9 @@ class MonitoringPlanTest {
                 Rollout.State.MONITORING, "olga", List.of("olga"), "", List.of(), Optional.empty(), Optional.empty(),
                 new Cause.Text(""),
                 Instant.EPOCH, Optional.empty(), INDEX);
-        RegionRollout part = RegionRollout.waiting(ROLLOUT, AP, Optional.of(V1), 0, 1).advanced(0, 10_000, 0,
-                phase, INDEX);
+        RegionRollout part = new RegionRollout(ROLLOUT, AP, phase, Optional.of(V1), 0, 10_000, 0, -1, -1, -2,
+                Optional.empty(), false, 0, 0, false, List.of(), false, false, RegionRollout.Recovery.NONE,
+                new Cause.Waiting(), INDEX);
         return new RegionView(AP, "town", INDEX, 0, 1, List.of(target),
                 List.of(new RegionView.Part(rollout, part, policy)), List.of(), Optional.empty(), List.of(),
                 Optional.empty(), Policies.builtInGlobal(List.of(AP)), new TreeMap<>());

@@ -9,7 +9,7 @@ import io.althing.registry.command.Event;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.Policies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;

@@ -1,0 +1,173 @@
+package io.althing.registry.rules.rollback;
+
+import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
+import io.althing.registry.Rollout;
+import io.althing.registry.Served;
+import io.althing.registry.ServingTarget;
+import io.althing.registry.Table;
+import io.althing.registry.command.Event;
+import io.althing.registry.policy.Finding;
+import io.althing.registry.region.Applied;
+import io.althing.registry.rules.core.Draft;
+import io.althing.registry.rules.core.Leftovers;
+import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.policy.Place;
+import io.althing.registry.rules.standing.Dependencies;
+import io.althing.registry.rules.standing.Standings;
+import io.althing.registry.rules.standing.WellServed;
+import io.althing.registry.values.ModelName;
+import io.althing.registry.values.Region;
+import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Which events change a version's {@link Standing} in a region. It runs after the event's other changes. */
+public final class StandingEvolution {
+    private StandingEvolution() {}
+
+    public static void apply(Draft draft, Event event, Applied at) {
+        switch (event) {
+            case Event.ActualReported e ->
+                e.actual().stable().ifPresent(version -> served(draft, e.model(), e.region(), version, at));
+            case Event.RegionAdvanced e when e.promoted() -> Place.of(draft, e.rollout(), e.region())
+                    .flatMap(place -> place.target(draft)).ifPresent(target -> replaced(draft, target, at));
+            case Event.RegionRolledBack e -> withdrawIf(draft, e.rollout(), e.region(),
+                    place -> (e.watching() || Rollouts.foundHarm(place.part()))
+                            && !WellServed.outlasts(draft, place.rollout(), e.region()));
+            // the vote tells what failed: a region that has left for more than the version's speed does not return to it
+            case Event.VoteCast e -> withdrawIf(draft, e.rollout(), e.vote().region(),
+                    place -> Rollouts.foundHarm(place.part())
+                            && WellServed.before(draft, place.rollout(), place.region())
+                            && !WellServed.outlasts(draft, place.rollout(), place.region()));
+            case Event.FindingReported e when e.finding() == Finding.INVALID ->
+                withdrawIf(draft, e.rollout(), e.region(), place -> !place.part().had(place.rollout().version()));
+            case Event.RegionCannotServe e when !outage(draft, e) ->
+                Standings.withdraw(draft, e.model(), e.version(), List.of(e.region()));
+            case Event.RollbackVoteSettled e -> draft.get(Table.ROLLBACK_VOTES, e.rollbackVote().value())
+                    .filter(vote -> draft.get(Table.ROLLOUTS, vote.rollout().value())
+                            .filter(r -> WellServed.onlySlower(draft, r)).isEmpty())
+                    .ifPresent(vote -> {
+                        List<Region> barred = RollbackVoteDecisions.barred(draft, vote);
+                        Standings.withdraw(draft, vote.model(), vote.version(), barred);
+                        Leftovers.stopped(draft, vote.model(), vote.version(), barred);
+                    });
+            case Event.RolloutMoved e when e.state() == Rollout.State.ABORTED ->
+                draft.get(Table.ROLLOUTS, e.rollout().value())
+                        .filter(r -> !ended(draft, r) && !expired(draft, r)).ifPresent(r -> aborted(draft, r));
+            // one that quarantines the version needs no more, and lifting the quarantine undoes it
+            case Event.ModelRolledBack e when draft.get(Table.VERSIONS, Table.key(e.model(), e.version()))
+                    .filter(v -> v.quarantineCause().isPresent() && v.revision() == at.index()).isEmpty() -> {
+                Standings.withdraw(draft, e.model(), e.version(), e.regions());
+                Leftovers.stopped(draft, e.model(), e.version(), e.kept().orElseGet(List::of));
+            }
+            case Event.ServingStopped e ->
+                e.regions().forEach(region -> draft.all(Table.SERVED, Table.key(e.model(), region) + "/")
+                        .forEach(served -> Standings.withdraw(draft, e.model(), served.version(), List.of(region))));
+            default -> {
+            }
+        }
+    }
+
+    private static void withdrawIf(Draft draft, RolloutId id, Region region, Predicate<Place> condition) {
+        Place.of(draft, id, region).filter(condition)
+                .ifPresent(place -> Standings.withdraw(draft, place.rollout().model(), place.rollout().version(),
+                        List.of(region)));
+    }
+
+    /** Whether the rollout has just ended because its last region departed before it began. That is nobody's word against the version. */
+    static boolean ended(RegistryState state, Rollout rollout) {
+        return Rollouts.parts(state, rollout).stream()
+                .anyMatch(part -> !part.begun() && part.revision() == rollout.revision()
+                        && Rollouts.excused(state, part));
+    }
+
+    /** So many versions of a model are remembered as served in a region. */
+    static final int MOST_SERVED = 100;
+
+    /** Whether the rollout ended for want of approvals: whoever aborts or rejects one takes every region out of it. */
+    private static boolean expired(Draft draft, Rollout rollout) {
+        return Rollouts.parts(draft, rollout).stream().anyMatch(RegionRollout::waiting);
+    }
+
+    /** People stopped the version: regions do not return to it, but for those in which it had served well before. */
+    private static void aborted(Draft draft, Rollout rollout) {
+        Leftovers.stopped(draft, rollout.model(), rollout.version(), Rollouts.parts(draft, rollout).stream()
+                .filter(p -> p.begun() && !p.had(rollout.version()))
+                .map(RegionRollout::region).toList());
+        Standings.withdraw(draft, rollout.model(), rollout.version(), Rollouts.parts(draft, rollout).stream()
+                .filter(p -> !p.had(rollout.version())
+                        || !p.begun())
+                .filter(p -> !keeps(draft, rollout, p) && !WellServed.before(draft, rollout, p.region()))
+                .filter(p -> p.begun() || (p.left()
+                        && besides(draft, rollout.model(), p.region(), rollout.version())))
+                .map(RegionRollout::region).toList());
+    }
+
+    /** Whether the region has to serve the version on, for want of another. */
+    private static boolean keeps(Draft draft, Rollout rollout, RegionRollout part) {
+        return draft.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                .filter(t -> t.stable().equals(Optional.of(rollout.version()))).isPresent();
+    }
+
+    /**
+     * A rollout that goes all at once may replace a version as soon as its monitoring is over, before the region confirms it as the stable one. It is
+     * no way back if its own rollback replaces it.
+     */
+    private static void replaced(Draft draft, ServingTarget target, Applied at) {
+        target.actual().filter(actual -> actual.weightBasisPoints() > 0 && target.fault().isEmpty())
+                .flatMap(ServingTarget.Actual::canary).filter(version -> target.stable().equals(Optional.of(version)))
+                .filter(version -> draft.get(Table.LAST_ROLLBACKS, Table.key(target.model(), target.region()))
+                        .filter(last -> last.version().equals(version)).isEmpty())
+                .ifPresent(version -> served(draft, target.model(), target.region(), version, at));
+    }
+
+    /** Whether the region has confirmed the version as its stable one, and no running rollout brought it there. */
+    private static boolean outage(Draft draft, Event.RegionCannotServe e) {
+        Optional<VersionId> version = Optional.of(e.version());
+        return draft.get(Table.TARGETS, Table.key(e.model(), e.region())).filter(t -> t.stable().equals(version))
+                .flatMap(ServingTarget::actual).flatMap(ServingTarget.Actual::stable).equals(version)
+                && Rollouts.running(draft, e.model()).filter(r -> r.version().equals(e.version()))
+                        .filter(r -> !Rollouts.hasFromEarlier(draft, r, e.region())).isEmpty();
+    }
+
+    private static void served(Draft draft, ModelName model, Region region, VersionId version, Applied at) {
+        String key = Table.key(model, region, version);
+        Optional<Served> before = draft.get(Table.SERVED, key);
+        long first = before.map(Served::firstIndex).orElse(at.index());
+        Optional<RolloutId> broughtBy = before.filter(row -> !row.retired()).map(Served::broughtBy)
+                .orElseGet(() -> Rollouts.running(draft, model).filter(r -> r.version().equals(version))
+                        .map(Rollout::id));
+        draft.put(Table.SERVED, key, new Served(model, region, version, first, at.index(), false, broughtBy));
+        if (before.isEmpty()) {
+            forgetOldest(draft, Table.key(model, region) + "/");
+        }
+    }
+
+    /** Whoever looks for a way back reads all that a region served: the newest are enough. Micro-versions displace at most half of the others. */
+    private static void forgetOldest(Draft draft, String region) {
+        List<Served> served = draft.all(Table.SERVED, region);
+        if (served.size() > MOST_SERVED) {
+            List<Served> micro = served.stream()
+                    .filter(one -> Dependencies.base(draft, one.model(), one.version()).isPresent()).toList();
+            (micro.size() > MOST_SERVED / 2 ? micro : served).stream().min(Comparator.comparingLong(Served::lastIndex))
+                    .ifPresent(oldest -> draft.delete(Table.SERVED, region + oldest.version()));
+        }
+    }
+
+    /** Whether the region has a way back from what it serves that is not that version. Nothing replaces a micro-version's base. */
+    static boolean besides(RegistryState state, ModelName model, Region region, VersionId version) {
+        return state.get(Table.TARGETS, Table.key(model, region)).stream()
+                .flatMap(t -> Standings.served(state, t).stream().map(Served::version).filter(v -> !t.names(v)))
+                .anyMatch(v -> !v.equals(version) && Standings.sound(state, model, v))
+                && !isBaseOfServed(state, model, region, version);
+    }
+
+    private static boolean isBaseOfServed(RegistryState state, ModelName model, Region region, VersionId version) {
+        return state.get(Table.TARGETS, Table.key(model, region)).flatMap(ServingTarget::stable)
+                .flatMap(stable -> Dependencies.base(state, model, stable)).equals(Optional.of(version));
+    }
+}
