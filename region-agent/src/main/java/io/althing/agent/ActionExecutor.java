@@ -210,7 +210,8 @@ final class ActionExecutor {
                 .flatMap(share -> view.rollouts().stream()
                         .filter(part -> part.rollout().id().equals(share.rollout()) && part.part().serves())
                         .findFirst())
-                .flatMap(part -> RouterNeeds.refusal(part.policy(), parts.router().of(target.model()).capabilities()));
+                .flatMap(part -> RouterNeeds.refusal(part.policy(), parts.router().of(target.model()).capabilities(),
+                        parts.observations().of(target.model()).queried()));
     }
 
     /** What the last check found cannot wait for the next plan: that sees no canary once the version is the stable one. */

@@ -57,6 +57,8 @@ public final class PrometheusObservations implements Observations {
     private final Map<RolloutId, Scrapes> scrapes = new HashMap<>();
     /** Models whose canary has all users. The first check after a restart repeats earlier visits of their stable version, which no scrape will show. */
     private final Set<ModelName> canaryAlone = new HashSet<>();
+    private final Map<ModelName, Set<String>> gating = new HashMap<>();
+    private final Map<RolloutId, ModelName> models = new HashMap<>();
     private boolean troubled;
 
     /**
@@ -108,6 +110,7 @@ public final class PrometheusObservations implements Observations {
     @Override
     public void newStep(ModelName model, RolloutId rollout) {
         parts.own().newStep(model, rollout);
+        models.put(rollout, model);
         scrapes(rollout).newStep(parts.clock().now());
         if (!begun.contains(rollout)) {
             checks.computeIfAbsent(rollout, id -> ask(() -> parts.source().drain(model, rollout)));
@@ -201,7 +204,7 @@ public final class PrometheusObservations implements Observations {
     public Optional<String> missing(RolloutId rollout) {
         return partial.contains(rollout) || !begun.contains(rollout)
                 ? Optional.of("requests, errors and latencies cannot be read from Prometheus")
-                : scrapes(rollout).missing()
+                : unmeasured(rollout).or(scrapes(rollout)::missing)
                         .or(() -> Optional.of(STALLED).filter(why -> parts.source().stalled(rollout)))
                         .or(() -> Optional.of(SPLIT).filter(why -> parts.source().split(rollout)));
     }
@@ -300,6 +303,24 @@ public final class PrometheusObservations implements Observations {
     @Override
     public void judge(ModelName model, Set<String> metrics) {
         parts.own().judge(model, metrics);
+        parts.source().judge(model, metrics);
+    }
+
+    @Override
+    public void gate(ModelName model, Set<String> metrics) {
+        gating.put(model, metrics);
+    }
+
+    @Override
+    public Set<String> queried() {
+        return parts.source().queried();
+    }
+
+    private Optional<String> unmeasured(RolloutId rollout) {
+        Set<String> needed = Optional.ofNullable(models.get(rollout)).map(gating::get).orElse(Set.of());
+        return parts.source().unmeasured(rollout).entrySet().stream().filter(fault -> needed.contains(fault.getKey()))
+                .map(fault -> fault.getKey() + " cannot be measured: " + fault.getValue())
+                .reduce((one, next) -> one + "; " + next);
     }
 
     @Override
@@ -323,6 +344,7 @@ public final class PrometheusObservations implements Observations {
         begun.remove(rollout);
         partial.remove(rollout);
         scrapes.remove(rollout);
+        models.remove(rollout);
         Question<ArmWindows> open = checks.remove(rollout);
         parts.source().forget(rollout);
         if (open != null) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,8 @@ class PrometheusUsersTest extends UsersStory {
             "{setWeight: 5}, {pause: {duration: 3500ms}}, {setWeight: 50}, {pause: {duration: 3s}}");
     private static final String SHORT = steps("{setWeight: 25}, {pause: {duration: 3s}}");
     private static final String SLOW_CHECKS = "interval: 2s, minSampleSize: 50, maxDuration: 60s";
+
+    private static final String GUARDED = ERRORS + ", {name: memory_full, kind: rate, bad: increase, slo: 0.01}";
 
     private final ScrapedGateways prometheus = new ScrapedGateways();
 
@@ -74,6 +77,25 @@ class PrometheusUsersTest extends UsersStory {
 
         assertThat(world.state(rollsOutFor(50))).isEqualTo(Rollout.State.SUCCEEDED);
         assertThat(world.events(Event.AgentsChanged.class)).isEqualTo(before);
+    }
+
+    @Test
+    void a_guard_that_fires_rolls_the_canary_back() {
+        prometheus.memoryFull = OptionalLong.of(1);
+        policy(steps("{setWeight: 25}, {pause: {duration: 60s}}"), SLOW_CHECKS.replace("60s", "2m"), GUARDED);
+
+        assertThat(world.state(rollsOutFor(30))).isEqualTo(Rollout.State.RECOVERED);
+    }
+
+    @Test
+    void a_step_waits_for_a_guard_without_series_and_passes_once_it_is_quiet() {
+        policy(SHORT, BRISK, GUARDED);
+        RolloutId id = rollsOutFor(5);
+        assertThat(world.part(id, AP).passed()).isNegative();
+
+        prometheus.memoryFull = OptionalLong.of(0);
+        world.passes(8_000);
+        assertThat(world.state(id)).isEqualTo(Rollout.State.SUCCEEDED);
     }
 
     @Test

@@ -5,9 +5,12 @@ import io.althing.agent.port.Observations;
 import io.althing.serving.evidence.Arm;
 import io.althing.telemetry.StubPrometheus;
 import io.althing.telemetry.prometheus.PrometheusSource;
+import io.althing.telemetry.prometheus.Query;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -24,6 +27,8 @@ public final class ScrapedGateways implements AutoCloseable {
     public volatile OptionalLong lastSample = OptionalLong.empty();
     /** How many requests have not arrived in the series of a second, higher bucket; empty if there is only one. */
     public volatile OptionalLong higherBucketLacks = OptionalLong.empty();
+    /** What the query of the metric memory_full yields for the canary; without it, the query has no series. */
+    public volatile OptionalLong memoryFull = OptionalLong.empty();
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final StubPrometheus server = StubPrometheus.serving(this::series);
     private final long[] requests = new long[Arm.values().length];
@@ -48,8 +53,10 @@ public final class ScrapedGateways implements AutoCloseable {
 
     public Observations beside(Observations own, LongSupplier nanos) {
         clock = nanos;
-        var settings = PrometheusSource.Settings
-                .ofGateway(server.address());
+        var usual = PrometheusSource.Settings.ofGateway(server.address());
+        var settings = new PrometheusSource.Settings(usual.server(), usual.requests(), usual.errors(), usual.latency(),
+                usual.timeout(), false, Map.of("memory_full", new Query(Optional.empty(), Optional.empty(),
+                        Optional.empty(), Optional.of("memory{arm=\"$arm\"}"))));
         return new PrometheusObservations(new PrometheusObservations.Parts(own,
                 new PrometheusSource(settings, http, () -> Instant.EPOCH.plusNanos(nanos.getAsLong())),
                 counting, () -> new AgentTime(nanos.getAsLong(), Instant.EPOCH),
@@ -57,6 +64,11 @@ public final class ScrapedGateways implements AutoCloseable {
     }
 
     private String series(String query) {
+        if (query.contains("memory")) {
+            return memoryFull.isEmpty()
+                    ? ""
+                    : "{'metric':{},'value':[1,'" + (query.contains("canary") ? memoryFull.getAsLong() : 0) + "']}";
+        }
         long[] counts = query.contains("errors") ? scrapedErrors : scraped;
         long count = query.contains("timestamp(")
                 ? lastSample.orElse(Duration.ofNanos(clock.getAsLong()).toSeconds())

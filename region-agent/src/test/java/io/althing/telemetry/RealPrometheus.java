@@ -25,15 +25,22 @@ public final class RealPrometheus implements AutoCloseable {
     private final HttpServer meters;
     private final Process server;
     private final URI address;
-    private volatile String page = "";
+    private volatile byte[] page = {};
 
     /** Starts it; it answers a little later. */
     public RealPrometheus(Path directory) throws IOException {
+        this(directory, false);
+    }
+
+    /** @param protobuf whether the page is in that format, which alone has native histograms */
+    public RealPrometheus(Path directory, boolean protobuf) throws IOException {
         meters = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         meters.createContext("/metrics", exchange -> {
-            byte[] body = page.getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().add("Content-Type", "text/plain; version=0.0.4");
-            exchange.sendResponseHeaders(page.isEmpty() ? 503 : 200, body.length == 0 ? -1 : body.length);
+            byte[] body = page;
+            exchange.getResponseHeaders().add("Content-Type", protobuf
+                    ? "application/vnd.google.protobuf; proto=io.prometheus.client.MetricFamily; encoding=delimited"
+                    : "text/plain; version=0.0.4");
+            exchange.sendResponseHeaders(body.length == 0 ? 503 : 200, body.length == 0 ? -1 : body.length);
             exchange.getResponseBody().write(body);
             exchange.close();
         });
@@ -47,7 +54,7 @@ public final class RealPrometheus implements AutoCloseable {
                 """.formatted(meters.getAddress().getPort()));
         int port = FreePorts.one();
         address = URI.create("http://127.0.0.1:" + port);
-        server = new ProcessBuilder(BINARY.toString(), "--config.file=" + config,
+        server = new ProcessBuilder(BINARY.toString(), "--config.file=" + config, "--enable-feature=native-histograms",
                 "--storage.tsdb.path=" + directory.resolve("data"), "--web.listen-address=127.0.0.1:" + port)
                 .redirectErrorStream(true).redirectOutput(directory.resolve("server.log").toFile()).start();
     }
@@ -80,13 +87,20 @@ public final class RealPrometheus implements AutoCloseable {
         for (Counters arm : arms) {
             text.append(arm.page());
         }
-        page = text.toString();
+        shows(text.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    public void shows(byte[] whole) {
+        page = whole.clone();
     }
 
     /** Waits until the server has so many of stable's requests. */
     public void await(long stable) {
-        PrometheusSource source = new PrometheusSource(PrometheusSource.Settings.ofGateway(address),
-                HttpClient.newHttpClient(), InstantSource.system());
+        await(new PrometheusSource(PrometheusSource.Settings.ofGateway(address), HttpClient.newHttpClient(),
+                InstantSource.system()), stable);
+    }
+
+    public static void await(PrometheusSource source, long stable) {
         long deadline = System.nanoTime() + Duration.ofMinutes(2).toNanos();
         while (System.nanoTime() < deadline) {
             try {

@@ -12,6 +12,7 @@ import io.althing.serving.runtime.Registration;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -31,10 +32,20 @@ public interface RouterConfig {
      * @param data the agent's directory
      * @param registrations of a version that is being installed; at once
      * @param routed to be told each split by a router that reads a log, before its {@code answered} requests
+     * @param quarantined whether the registry is known to have quarantined a version; never fails
      */
     record Parts(FenceStore fences, Path data, Vertx vertx,
             BiFunction<ModelName, VersionId, Registration> registrations, Consumer<ActualWeights> routed,
-            BiConsumer<ArmKey, RequestOutcome> answered) {}
+            BiConsumer<ArmKey, RequestOutcome> answered,
+            BiFunction<ModelName, VersionId, CompletableFuture<Boolean>> quarantined) {
+        /** Without a registry. */
+        public Parts(FenceStore fences, Path data, Vertx vertx,
+                BiFunction<ModelName, VersionId, Registration> registrations, Consumer<ActualWeights> routed,
+                BiConsumer<ArmKey, RequestOutcome> answered) {
+            this(fences, data, vertx, registrations, routed, answered,
+                    (_, _) -> CompletableFuture.completedFuture(false));
+        }
+    }
 
     /**
      * @param router closed by the agent

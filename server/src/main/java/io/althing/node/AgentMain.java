@@ -35,6 +35,7 @@ import io.althing.node.process.PortException;
 import io.althing.node.process.ProcessExit;
 import io.althing.node.process.ServerProcess;
 import io.althing.node.process.StartupChecks;
+import io.althing.registry.ModelVersion;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.Region;
 import io.althing.router.RouterConfig;
@@ -161,7 +162,8 @@ public final class AgentMain implements AutoCloseable {
         var entries = closeStack.push(new BackendEntries(config,
                 new BackendEntries.Parts(gateway, runners, telemetry, LABELS.capacity(), cluster, background,
                         fences -> new RouterConfig.Parts(fences, data, vertx, link::registration, observer::routed,
-                                gateway::logged))));
+                                gateway::logged, (model, version) -> link.version(model, version).thenApply(
+                                        answer -> answer.held().flatMap(ModelVersion::quarantineCause).isPresent())))));
         var backends = new Backends(entries.of(config), link::tags);
         var watch = closeStack.push(new BackendWatch(config, changed -> backends.replace(entries.of(changed))));
         var host = new HostByModel(backends, new GatewayHost(gateway, cache), link, watch::fault);

@@ -4,6 +4,7 @@ import io.althing.agent.plan.AgentAction;
 import io.althing.agent.plan.AgentPlan;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState;
+import io.althing.agent.plan.Gating;
 import io.althing.agent.port.AgentFiles;
 import io.althing.agent.port.Observations;
 import io.althing.agent.port.RetryingTasks;
@@ -144,6 +145,8 @@ public final class RolloutAnalyses {
         observations.judge(model,
                 Stream.concat(policy.analysis().metrics().stream().map(MetricRule::name),
                         Stream.of(MetricNames.AGREEMENT)).collect(Collectors.toSet()));
+        observations.of(model).gate(model,
+                Gating.metrics(policy).stream().map(MetricRule::name).collect(Collectors.toSet()));
         observations.agreeWithin(model, policy.agreement());
     }
 

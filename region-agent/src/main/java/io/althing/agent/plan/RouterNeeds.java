@@ -7,6 +7,7 @@ import io.althing.registry.values.BasisPoints;
 import io.althing.serving.route.RouterCapabilities;
 import io.althing.serving.route.RouterCapabilities.Feature;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Holds what a policy needs against what a router can give. Pure. */
@@ -15,12 +16,19 @@ public final class RouterNeeds {
 
     /** Why no canary can run under the policy behind this router, and what to do; empty if one can. */
     public static Optional<String> refusal(RegionPolicy policy, RouterCapabilities router) {
+        return refusal(policy, router, Set.of());
+    }
+
+    /** @param queried the metrics that are measured without the router */
+    public static Optional<String> refusal(RegionPolicy policy, RouterCapabilities router, Set<String> queried) {
         Stream<Optional<String>> testers = Stream.of(
                 Optional.of("cannot let callers choose their version; remove overrides from the policy")
                         .filter(_ -> !policy.testers().isEmpty() && !router.features().contains(Feature.TESTERS)));
         return Stream.of(policy.steps().stream().map(step -> of(step, router)),
                 policy.monitoring().stream().map(watch -> weight(watch.holdbackBasisPoints(), router)),
-                Gating.metrics(policy).stream().map(metric -> of(metric, router)), testers)
+                Gating.metrics(policy).stream().filter(metric -> !queried.contains(metric.name()))
+                        .map(metric -> of(metric, router)),
+                testers)
                 .flatMap(reasons -> reasons).flatMap(Optional::stream).findFirst()
                 .map(why -> "the router (" + router.name() + ") " + why);
     }

@@ -40,6 +40,14 @@ public interface Observations {
         return Counting.UNITS;
     }
 
+    /** The metrics whose values a metrics server has for each version, so that no user need stay with one. */
+    default Set<String> queried() {
+        return Set.of();
+    }
+
+    /** Names the model's metrics that a step waits for. One that cannot be measured is {@link #missing}. */
+    default void gate(ModelName model, Set<String> metrics) {}
+
     /** Whether a metrics server counts the requests, errors and latencies. */
     default boolean scraped() {
         return false;

@@ -85,9 +85,15 @@ public record ArmWindow(long arrivals, long requests, long errors, List<LatencyC
         this(requests, errors, latencies, labels, List.of(), Outcomes.NONE);
     }
 
-    /** A copy with the requests, errors and latencies of the other window. */
+    /** A window with nothing but these values. */
+    public static ArmWindow of(List<Measured> values) {
+        return new ArmWindow(0, 0, List.of(), LabelCounts.NONE, values, Outcomes.NONE);
+    }
+
+    /** A copy with the requests, errors and latencies of the other window, and the values of both. */
     public ArmWindow measured(ArmWindow by) {
-        return new ArmWindow(arrivals, by.requests, by.errors, by.latencies, labels, values, outcomes,
+        return new ArmWindow(arrivals, by.requests, by.errors, by.latencies, labels, ValueTally.sum(values, by.values),
+                outcomes,
                 new Returned(0, returned.labelled(), returned.entered()), refusedLabels, visits);
     }
 

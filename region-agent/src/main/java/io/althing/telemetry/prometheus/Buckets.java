@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * different edges, and cumulative counts of different edges do not add up.
  */
 final class Buckets {
-    private static final double MICROS = 1e6;
+    static final double MICROS = 1e6;
     private static final int PARTS = 16;
     /** A process counts on while it is scraped, so its buckets may disagree by one request and this share. */
     private static final double DISAGREEMENT = 0.01;
@@ -45,8 +45,10 @@ final class Buckets {
     private static void count(SortedMap<Double, Double> cumulative, RandomGenerator chance, SortedMap<Long, Long> all) {
         double below = 0;
         double finite = 0;
+        // a native histogram's wide bucket is spread over several edges, in fractions that must not all round to 0
+        double rounding = cumulative.values().stream().allMatch(n -> n % 1 == 0) ? 0.5 : chance.nextDouble(0.01, 0.99);
         for (Map.Entry<Double, Double> bucket : cumulative.entrySet()) {
-            long count = Math.round(bucket.getValue() - below);
+            long count = (long) (bucket.getValue() + rounding) - (long) (below + rounding);
             double upper = Double.isInfinite(bucket.getKey()) ? 2 * finite : bucket.getKey();
             int offset = chance.nextInt(PARTS);
             for (int part = 0; count > 0 && part < PARTS; part++) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -44,6 +45,22 @@ final class PrometheusAnswer {
 
     /** @throws IllegalArgumentException saying why the answer is no set of whole counters */
     static Map<JsonNode, Double> counters(JsonNode answer) {
+        return read(answer, (series, into) -> into.accept(unnamed(series.path("metric")), value(series)));
+    }
+
+    /** The values that are finite numbers; a quotient of two rates is none in a lull. */
+    static Map<JsonNode, Double> values(JsonNode answer) {
+        return read(answer, (series, into) -> {
+            double value = number(series.path("value").path(1).asText(""));
+            if (Double.isFinite(value)) {
+                into.accept(unnamed(series.path("metric")), value);
+            }
+        });
+    }
+
+    /** @param samples gives the labels and values that a series of the answer stands for */
+    private static Map<JsonNode, Double> read(JsonNode answer,
+            BiConsumer<JsonNode, BiConsumer<JsonNode, Double>> samples) {
         if (answer.hasNonNull("error")) {
             throw new IllegalArgumentException(answer.get("error").asText());
         }
@@ -64,7 +81,7 @@ final class PrometheusAnswer {
         for (JsonNode series : data.path("result")) {
             JsonNode metric = series.path("metric");
             if (!metric.path("__name__").asText().endsWith("_created")) {
-                raw.merge(unnamed(metric), value(series), Double::sum);
+                samples.accept(series, (labels, value) -> raw.merge(labels, value, Double::sum));
             }
         }
         raw.keySet().removeIf(ofOtherJob(raw.keySet()));
@@ -92,16 +109,35 @@ final class PrometheusAnswer {
         return labels.path("job").asText();
     }
 
-    /** The values of a histogram's buckets; each series must say up to which latency it counts. */
+    /** The cumulative buckets of classic or native histograms. */
     static Map<JsonNode, Double> buckets(JsonNode answer) {
-        Map<JsonNode, Double> values = counters(answer);
-        for (JsonNode series : values.keySet()) {
-            if (Double.isNaN(number(series.path("le").asText()))) {
-                throw new IllegalArgumentException("a series has no label le with a number; ask for the buckets of a"
-                        + " histogram, and keep le where they are summed, as in `sum without (code) (…_bucket)`");
+        return read(answer, (series, into) -> {
+            JsonNode labels = unnamed(series.path("metric"));
+            if (series.has("histogram") && labels instanceof ObjectNode own) {
+                NativeHistograms.classic(own, series.path("histogram").path(1), into);
+            } else if (Double.isNaN(number(labels.path("le").asText()))) {
+                throw new NoBuckets();
+            } else {
+                into.accept(labels, value(series));
             }
+        });
+    }
+
+    /** As {@link #buckets}, of edges in milliseconds. */
+    static Map<JsonNode, Double> bucketsOfMillis(JsonNode answer) {
+        return buckets(answer).entrySet().stream().collect(Collectors.toMap(bucket -> bucket.getKey()
+                .<ObjectNode>deepCopy().put("le", Double.toString(number(bucket.getKey().path("le").asText()) / 1_000)),
+                Map.Entry::getValue, Math::max));
+    }
+
+    /** A series is neither a bucket nor a native histogram. */
+    static final class NoBuckets extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        NoBuckets() {
+            super("a series has no label le with a number; ask for the buckets of a histogram, and keep le where they"
+                    + " are summed, as in `sum without (code) (…_bucket)`");
         }
-        return values;
     }
 
     /** A number as Prometheus writes it; NaN if it is none. */
@@ -115,8 +151,7 @@ final class PrometheusAnswer {
 
     private static double value(JsonNode series) {
         if (series.has("histogram")) {
-            throw new IllegalArgumentException("the answer has native histograms; ask for the buckets of a classic one,"
-                    + " which Prometheus keeps with always_scrape_classic_histograms");
+            throw new IllegalArgumentException("the answer has native histograms; count them by histogram_count(…)");
         }
         String text = series.path("value").path(1).asText("");
         double value = number(text);

@@ -67,10 +67,14 @@ final class PrometheusClient {
     }
 
     /** An expression for one arm of a model, and how its answer is read. */
-    record Question(String query, Function<JsonNode, Map<JsonNode, Double>> reader) {
+    record Question(String query, Function<JsonNode, Map<JsonNode, Double>> reader, boolean gauge) {
+        static Question ofGauge(String expression, Subject subject) {
+            return new Question(subject.in(expression), PrometheusAnswer::values, true);
+        }
+
         static Question of(String expression, Subject subject,
                 Function<JsonNode, Map<JsonNode, Double>> reader) {
-            return new Question(subject.in(expression), reader);
+            return new Question(subject.in(expression), reader, false);
         }
     }
 
@@ -95,14 +99,29 @@ final class PrometheusClient {
             questions.values().forEach(question -> ask(question, time));
         }
         Map<String, Map<JsonNode, Double>> all = new TreeMap<>();
-        questions.forEach((name, question) -> all.put(name, read(question, PrometheusAnswer.part(answer, name))));
+        questions.forEach((name, question) -> all.put(name,
+                read(question, whole(question, PrometheusAnswer.part(answer, name), time))));
         return all;
+    }
+
+    /** Early servers with native histograms, such as 2.42, give a 0 for each that passes {@code label_replace}. Its expression is then asked alone. */
+    private JsonNode whole(Question question, JsonNode part, long time) {
+        try {
+            if (part.at("/data/result/0/value/1").asText().equals("0") && !part.at("/data/result/0/metric").has("le")) {
+                var _ = question.reader().apply(part);
+            }
+        } catch (PrometheusAnswer.NoBuckets e) {
+            return fetch(question.query(), time, question.query());
+        } catch (IllegalArgumentException e) {
+            throw failure(question.query(), String.valueOf(e.getMessage()));
+        }
+        return part;
     }
 
     private Map<JsonNode, Double> read(Question question, JsonNode answer) {
         try {
             Map<JsonNode, Double> counters = new HashMap<>(question.reader().apply(answer));
-            if (STAND_IN.matcher(question.query()).find()) {
+            if (!question.gauge() && STAND_IN.matcher(question.query()).find()) {
                 counters.entrySet().removeIf(series -> series.getKey().isEmpty() && series.getValue() == 0);
             }
             return counters;

@@ -8,14 +8,17 @@ import io.althing.registry.values.VersionId;
 import io.althing.telemetry.count.ArmWindow;
 import io.althing.telemetry.count.ArmWindows;
 import io.althing.telemetry.count.LabelCounts;
+import io.althing.telemetry.count.Measured;
 import io.althing.telemetry.meter.TrafficMeters;
 import io.althing.telemetry.prometheus.PrometheusClient.Question;
+import io.althing.telemetry.prometheus.QueriedMetrics.Values;
 import io.althing.web.LogThrottle;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +28,7 @@ import java.util.Random;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -67,19 +71,25 @@ public final class PrometheusSource {
     private final Map<ModelName, Candidates> candidates = new ConcurrentHashMap<>();
     private final Map<ModelName, VersionId> stables = new ConcurrentHashMap<>();
     private final Map<ModelName, SinceRollback> takenBack = new ConcurrentHashMap<>();
+    private final QueriedMetrics queried;
+    private final Map<ModelName, Set<String>> judged = new ConcurrentHashMap<>();
+    private final Map<RolloutId, Map<String, String>> unmeasured = new ConcurrentHashMap<>();
     private volatile UnaryOperator<String> own = UnaryOperator.identity();
 
     /**
      * Where and what to ask. In the expressions {@code $model}, {@code $version} and {@code $arm} ({@code canary} or {@code stable}) are replaced;
-     * each must yield an instant vector of counters, the last with a label {@code le} in seconds.
+     * each must yield an instant vector of counters.
      *
      * @param server for example {@code http://127.0.0.1:9090}
      * @param requests requests answered or failed
      * @param errors failed requests
-     * @param latency buckets of a classic histogram
+     * @param latency a native histogram, or the buckets of a classic one
      * @param timeout of one query
+     * @param millis whether the latencies are in milliseconds, not seconds
+     * @param queries further metrics, by their names in policies
      */
-    public record Settings(URI server, String requests, String errors, String latency, Duration timeout) {
+    public record Settings(URI server, String requests, String errors, String latency, Duration timeout,
+            boolean millis, Map<String, Query> queries) {
         private static final String LABELS = "{model=\"$model\",arm=\"$arm\"";
 
         /** @throws IllegalArgumentException naming the field and what it must be */
@@ -94,15 +104,21 @@ public final class PrometheusSource {
                         "server must be the address of a Prometheus server, such as http://127.0.0.1:9090, not "
                                 + server);
             }
-            Map.of("requests", requests, "errors", errors, "latency", latency).forEach((field, expression) -> {
-                if (!Subject.variesIn(expression)) {
-                    throw new IllegalArgumentException(field + " must contain $arm, which becomes canary or stable,"
-                            + " or $version; without them both arms are the same: " + expression);
+            Map.of("requests", requests, "errors", errors, "latency", latency).forEach(Subject::require);
+            queries = Map.copyOf(queries);
+            for (String name : queries.keySet()) {
+                if (!name.matches("[a-z][a-z0-9_]{0,63}") || name.matches("error_rate|accuracy|agreement|latency.*")) {
+                    throw new IllegalArgumentException("queries has '" + name + "'; write a metric's name in lower case"
+                            + " that is not error_rate, accuracy or agreement and does not begin with latency");
                 }
-            });
+            }
             if (timeout.isNegative() || timeout.isZero()) {
                 throw new IllegalArgumentException("timeout must be above 0, not " + timeout);
             }
+        }
+
+        public Settings(URI server, String requests, String errors, String latency, Duration timeout) {
+            this(server, requests, errors, latency, timeout, false, Map.of());
         }
 
         /** The gateway's own meters; those of a gateway that does not tell the versions' own time yet are read as well. */
@@ -118,7 +134,8 @@ public final class PrometheusSource {
         public Settings in(Region region) {
             UnaryOperator<String> own = expression -> expression.replace(LABELS + "}",
                     LABELS + "," + TrafficMeters.REGION + "=~\"" + region + "|\"}");
-            return new Settings(server, own.apply(requests), own.apply(errors), own.apply(latency), timeout);
+            return new Settings(server, own.apply(requests), own.apply(errors), own.apply(latency), timeout, millis,
+                    queries);
         }
     }
 
@@ -134,6 +151,7 @@ public final class PrometheusSource {
         this.client = new PrometheusClient(settings, http, headers);
         this.times = new QueryTime(clock, delay);
         this.delay = delay;
+        this.queried = new QueriedMetrics(client, settings.requests());
         this.standstill = new Standstill(client, settings.requests(), expression -> own.apply(expression), LATEST);
     }
 
@@ -155,7 +173,49 @@ public final class PrometheusSource {
     public ArmWindows drain(ModelName model, RolloutId rollout) {
         ArmWindows counted = windows(rollout, model, List.of(STABLE, CANARY));
         standstill.read(subject(model, CANARY), rollout, counted.canary().requests() > 0, times.next());
-        return counted;
+        Map<String, String> faults = new TreeMap<>();
+        List<Measured> stable = new ArrayList<>();
+        List<Measured> canary = new ArrayList<>();
+        for (String metric : new TreeSet<>(judged.getOrDefault(model, Set.of()))) {
+            Query query = settings.queries().get(metric);
+            if (query == null) {
+                withoutSeries(model, rollout, metric).ifPresent(why -> faults.put(metric, why));
+            } else {
+                Values values = queried.drain(rollout, metric, query, subject(model, STABLE), subject(model, CANARY),
+                        times.next());
+                Values.add(stable, metric, values.stable());
+                Values.add(canary, metric, values.canary());
+                values.fault().ifPresent(why -> faults.put(metric, why));
+            }
+        }
+        unmeasured.put(rollout, faults);
+        return new ArmWindows(counted.stable().plus(ArmWindow.of(stable)), counted.canary().plus(ArmWindow.of(canary)));
+    }
+
+    /** The gateway's meters of a version without users have no series, and that is no fault. */
+    private Optional<String> withoutSeries(ModelName model, RolloutId rollout, String metric) {
+        Predicate<String> none = counter -> Optional.ofNullable(last.get(rollout))
+                .filter(read -> read.of(STABLE + counter).isEmpty() && read.of(CANARY + counter).isEmpty()).isPresent();
+        Optional<String> expression = none.test(REQUESTS)
+                ? Optional.of(settings.requests()).filter(
+                        requests -> !requests.contains("althing_gateway_") && metric.matches("error_rate|latency.*"))
+                : Optional.of(settings.latency()).filter(_ -> metric.startsWith("latency") && none.test(LATENCY));
+        return expression.map(it -> "Prometheus has no series for `" + subject(model, STABLE).in(it) + "`");
+    }
+
+    /** Names the metrics of the model's policy. Only their queries are asked. */
+    public void judge(ModelName model, Set<String> metrics) {
+        judged.put(model, Set.copyOf(metrics));
+    }
+
+    /** The metrics that have a query. */
+    public Set<String> queried() {
+        return settings.queries().keySet();
+    }
+
+    /** Why each metric could not be measured at the last {@link #drain}, also at the first. */
+    public Map<String, String> unmeasured(RolloutId rollout) {
+        return unmeasured.getOrDefault(rollout, Map.of());
     }
 
     /** What stable showed since the last call for the model, by whatever rollout. The first call only takes note of the counters. */
@@ -251,6 +311,8 @@ public final class PrometheusSource {
     public void forget(RolloutId rollout) {
         standstill.forget(rollout);
         split.forget(rollout);
+        queried.forget(rollout);
+        unmeasured.remove(rollout);
         last.remove(rollout);
     }
 
@@ -329,7 +391,8 @@ public final class PrometheusSource {
             all.put(arm + ERRORS,
                     Question.of(own.apply(settings.errors()), subject(model, arm), PrometheusAnswer::counters));
             all.put(arm + LATENCY,
-                    Question.of(own.apply(settings.latency()), subject(model, arm), PrometheusAnswer::buckets));
+                    Question.of(own.apply(settings.latency()), subject(model, arm),
+                            settings.millis() ? PrometheusAnswer::bucketsOfMillis : PrometheusAnswer::buckets));
         }
         return all;
     }

@@ -25,6 +25,14 @@ record Subject(ModelName model, String arm, Optional<VersionId> version) {
         return expression.contains("$arm") || expression.contains("$version");
     }
 
+    /** @throws IllegalArgumentException if both arms would get the same series */
+    static void require(String field, String expression) {
+        if (!variesIn(expression)) {
+            throw new IllegalArgumentException(field + " must contain $arm, which becomes canary or stable, or"
+                    + " $version; without them both arms are the same: " + expression);
+        }
+    }
+
     /** Replaces the variables. The dot is the only character of a name that needs an escape, and only in a regular expression. */
     String in(String expression) {
         return named(REGULAR_EXPRESSION.matcher(expression)

@@ -4,11 +4,14 @@ import io.althing.node.process.ConfigException;
 import io.althing.registry.values.Region;
 import io.althing.serving.gateway.GatewaySettings;
 import io.althing.telemetry.prometheus.PrometheusSource;
+import io.althing.telemetry.prometheus.Query;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -62,7 +65,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 Optional.empty(), command.filter(_ -> served), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), upstreamRequests.filter(_ -> served),
                 modelMemory.filter(_ -> served && upstream.isEmpty()), router, prometheus, Optional.empty(),
-                Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** In the order in which they count; the last selects every model. */
@@ -199,26 +202,32 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
      * @param server its base, for example {@code http://127.0.0.1:9090}
      * @param requests PromQL of the counter of requests, with {@code $model} and {@code $arm}; the gateway's own by default
      * @param errors of failed requests
-     * @param latency of the buckets of a classic histogram in seconds
+     * @param latency of a histogram
+     * @param latencyUnit s or ms
+     * @param queries further metrics, by their names in policies
      * @param timeoutSeconds of one question, 1 to 60; 5 by default
      * @param headers a file with the headers that the server asks for, one a line, for its owner only
      * @param delaySeconds how old the counters are that it is asked for, so that remote write has brought all of them; 0 to 300, 0 by default
      */
     public record Prometheus(URI server, Optional<String> requests,
             Optional<String> errors, Optional<String> latency, Optional<Integer> timeoutSeconds,
-            Optional<Path> headers, Optional<Integer> delaySeconds) {
+            Optional<Path> headers, Optional<Integer> delaySeconds, Optional<String> latencyUnit,
+            Optional<SortedMap<String, Query>> queries) {
         /** @throws IllegalArgumentException naming the field and what it must be */
         public Prometheus {
             requireTimeout(timeoutSeconds);
             if (delaySeconds.filter(seconds -> seconds < 0 || seconds > 300).isPresent()) {
                 throw new IllegalArgumentException("delaySeconds must be 0 to 300, not " + delaySeconds.get());
             }
-            settings(server, requests, errors, latency, timeoutSeconds);
+            if (latencyUnit.filter(unit -> !unit.matches("m?s") || latency.isEmpty()).isPresent()) {
+                throw new IllegalArgumentException("latencyUnit must be s or ms, beside latency");
+            }
+            settings(server, requests, errors, latency, timeoutSeconds, latencyUnit, queries);
         }
 
         Prometheus beside(Path file) {
             return new Prometheus(server, requests, errors, latency, timeoutSeconds, headers.map(file::resolveSibling),
-                    delaySeconds);
+                    delaySeconds, latencyUnit, queries);
         }
 
         public Duration delay() {
@@ -227,15 +236,17 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
 
         /** With every default filled in. */
         public PrometheusSource.Settings settings() {
-            return settings(server, requests, errors, latency, timeoutSeconds);
+            return settings(server, requests, errors, latency, timeoutSeconds, latencyUnit, queries);
         }
 
         private static PrometheusSource.Settings settings(URI server, Optional<String> requests,
-                Optional<String> errors, Optional<String> latency, Optional<Integer> timeoutSeconds) {
+                Optional<String> errors, Optional<String> latency, Optional<Integer> timeoutSeconds,
+                Optional<String> latencyUnit, Optional<SortedMap<String, Query>> queries) {
             PrometheusSource.Settings usual = PrometheusSource.Settings.ofGateway(server);
             return new PrometheusSource.Settings(server, requests.orElse(usual.requests()),
                     errors.orElse(usual.errors()), latency.orElse(usual.latency()),
-                    timeoutSeconds.map(Duration::ofSeconds).orElse(usual.timeout()));
+                    timeoutSeconds.map(Duration::ofSeconds).orElse(usual.timeout()),
+                    latencyUnit.equals(Optional.of("ms")), queries.orElseGet(TreeMap::new));
         }
     }
 

@@ -6,6 +6,7 @@ import io.althing.router.RouterConfig;
 import io.althing.router.ServiceConfig;
 import io.althing.router.envoy.EnvoyConfig;
 import io.althing.router.haproxy.HaproxyConfig;
+import io.althing.router.verdict.VerdictsConfig;
 import io.althing.serving.backend.Backend;
 import io.althing.serving.gateway.GatewaySettings;
 import io.althing.serving.onnx.ModelProcesses;
@@ -33,7 +34,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         Optional<Path> credentials, Optional<Integer> loadSeconds, Optional<Integer> timeoutSeconds,
         Optional<Integer> upstreamRequests, Optional<Integer> modelMemory, Optional<URI> router,
         Optional<AgentConfig.Prometheus> prometheus, Optional<OpenAiSettings> openai,
-        Optional<EnvoyConfig> envoy, Optional<HaproxyConfig> haproxy) {
+        Optional<EnvoyConfig> envoy, Optional<HaproxyConfig> haproxy, Optional<VerdictsConfig> verdicts) {
     private static final int LONGEST_LOAD_SECONDS = 86_400;
     private static final int LONGEST_REQUEST_SECONDS = 3_600;
     private static final int MOST_STREAMS = 8_192;
@@ -50,13 +51,15 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         ofServer.put("timeoutSeconds", timeoutSeconds);
         ofServer.put("upstreamRequests", upstreamRequests);
         ofServer.forEach((field, value) -> refuse(field, value, upstream.isEmpty(), "without upstream"));
-        long routers = Stream.of(router, envoy, haproxy).filter(Optional::isPresent).count();
+        long routers = Stream.of(router, envoy, haproxy, verdicts).filter(Optional::isPresent).count();
         if (routers > 1) {
             throw new IllegalArgumentException("it names several routers; keep one");
         }
         refuse("upstream", upstream, router.isPresent(), "beside router, whose service runs the models");
+        refuse("upstream", upstream, verdicts.isPresent(), "beside verdicts, whose controller runs the models");
         refuse("upstream", upstream, routers > 0, "where a proxy sends the requests to the servers");
         refuse("modelMemory", modelMemory, upstream.isPresent() || routers > 0, "unless the agent runs ONNX");
+        refuse("loadSeconds", loadSeconds, verdicts.isPresent(), "beside verdicts");
         refuse("loadSeconds", loadSeconds, upstream.isEmpty() && routers == 0, "without upstream or router");
         boolean generates = protocol.equals(Optional.of(Protocol.OPENAI));
         refuse("openai", openai, !generates, "without `protocol: openai`");
@@ -78,7 +81,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         return new BackendConfig(Optional.of(models), Optional.empty(), Optional.of(upstream), Optional.of(protocol),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static void requireSelector(List<String> models, List<String> tags) {
@@ -108,7 +111,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
 
     /** Who splits the traffic, if not the gateway. */
     public Optional<RouterConfig> steered() {
-        return Stream.<Optional<? extends RouterConfig>>of(router.map(ServiceConfig::new), envoy, haproxy)
+        return Stream.<Optional<? extends RouterConfig>>of(router.map(ServiceConfig::new), envoy, haproxy, verdicts)
                 .<RouterConfig>flatMap(Optional::stream).findFirst();
     }
 
@@ -152,6 +155,6 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         return new BackendConfig(models, tags, upstream, protocol, command, servedAs,
                 credentials.map(file::resolveSibling), loadSeconds, timeoutSeconds, upstreamRequests, modelMemory,
                 router, prometheus.map(own -> own.beside(file)), openai.map(own -> own.in(file.resolveSibling(""))),
-                envoy.map(own -> own.beside(file)), haproxy);
+                envoy.map(own -> own.beside(file)), haproxy, verdicts.map(own -> own.beside(file)));
     }
 }

@@ -140,6 +140,19 @@ class AgentConfigTest {
     }
 
     @Test
+    void the_examples_for_argo_rollouts_and_for_queries_are_read() throws Exception {
+        String entry = Files.readString(Path.of("../docs/guides/argo-flagger.md")).split("```(yaml)?", 3)[1];
+        String queries = Files.readString(Path.of("../docs/METRICS.md")).split("```yaml\n(?=  queries)", 2)[1]
+                .split("```", 2)[0];
+        BackendConfig read = read(GOOD + entry + queries.indent(4)).entries().getFirst();
+        assertThat(read.verdicts().orElseThrow().token()).isEqualTo(dir.resolve("verdicts.token"));
+        assertThat(read.steered()).isEqualTo(read.verdicts());
+        assertThat(read.prometheus().orElseThrow().settings().millis()).isTrue();
+        assertThat(read.prometheus().orElseThrow().settings().queries()).containsOnlyKeys("first_token", "cut_off",
+                "cache_full");
+    }
+
+    @Test
     void every_question_and_the_patience_may_be_ones_own() throws Exception {
         PrometheusSource.Settings settings = prometheus("""
                 server: 'https://metrics.example/prometheus', requests: 'r{track="$arm"}', errors: 'e{track="$arm"}',

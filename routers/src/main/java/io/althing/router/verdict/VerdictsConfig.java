@@ -1,0 +1,43 @@
+package io.althing.router.verdict;
+
+import io.althing.agent.port.VersionHost;
+import io.althing.router.RouterConfig;
+import io.althing.web.SharedSecret;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The field {@code verdicts}: a controller runs the versions and moves the traffic, and asks the agent before each step.
+ *
+ * @param host all addresses by default
+ * @param token a file with the token that the controller shows
+ */
+public record VerdictsConfig(Optional<String> host, int port, Path token) implements RouterConfig {
+    /** @throws IllegalArgumentException if the port is none */
+    public VerdictsConfig {
+        if (port < 1 || port > 65_535) {
+            throw new IllegalArgumentException("port must be 1 to 65535, not " + port);
+        }
+    }
+
+    public VerdictsConfig beside(Path file) {
+        return new VerdictsConfig(host, port, file.resolveSibling(token));
+    }
+
+    @Override
+    public Opened open(Parts parts) throws IOException {
+        SharedSecret secret = SharedSecret.in(token);
+        if (secret.shown().length() < SharedSecret.SHORTEST) {
+            throw new IOException("the token in " + token + " needs at least " + SharedSecret.SHORTEST + " characters");
+        }
+        var router = new VerdictRouter(parts);
+        try {
+            router.listen(parts.vertx(), host.orElse("0.0.0.0"), port, new VerdictPage(router, secret));
+        } catch (IOException e) {
+            router.close();
+            throw e;
+        }
+        return new Opened(router, VersionHost.elsewhere());
+    }
+}
