@@ -45,6 +45,7 @@
     <mock-oauth2-server.version>6.0.2</mock-oauth2-server.version>
     <axe.version>4.11.3</axe.version>
     <micrometer.version>1.18.1</micrometer.version>
+    <fabric8.version>8.0.0</fabric8.version>
     <jackson.version>2.23.1</jackson.version>
     <!-- for Vert.x and the schema validator -->
     <jackson3.version>3.3.0</jackson3.version>
@@ -306,6 +307,26 @@
         <artifactId>mock-oauth2-server</artifactId>
         <version>${mock-oauth2-server.version}</version>
         <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-httpclient-jdk</artifactId>
+        <version>${fabric8.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.fabric8</groupId>
+        <artifactId>kubernetes-client</artifactId>
+        <version>${fabric8.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-httpclient-vertx-5</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.snakeyaml</groupId>

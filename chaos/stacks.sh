@@ -2,11 +2,12 @@
 # Runs Althing with real servers and real clients, on loopback. Ends with 0 if all held, and with 77 if a program cannot be installed.
 # Usage: chaos/stacks.sh models [FIRST_PORT]     four ports in a row, from 7770 by default
 #        chaos/stacks.sh envoy|haproxy [FIRST_PORT [rollbacks|weights]]     ten ports; see chaos/stacks/behind-proxy.sh
+#        chaos/stacks.sh kubernetes     in namespaces of its own; see chaos/stacks/kubernetes.sh
 # The programs are installed once, into ALTHING_STACKS or else target/stacks. Needs curl, jq, micromamba and python3.
 set -euo pipefail
 home=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
 stack=$home/chaos/stacks/${1:-}.sh
-[[ -f $stack ]] || { echo "usage: chaos/stacks.sh models|envoy|haproxy [FIRST_PORT]" >&2; exit 2; }
+[[ -f $stack ]] || { echo "usage: chaos/stacks.sh models|envoy|haproxy|kubernetes [FIRST_PORT]" >&2; exit 2; }
 port=${2:-7770}
 cache=$(mkdir -p "${ALTHING_STACKS:=$home/target/stacks}" && CDPATH='' cd "$ALTHING_STACKS" && pwd)
 dir=$(mktemp -d)

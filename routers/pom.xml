@@ -15,6 +15,14 @@
       <artifactId>region-agent</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.althing</groupId>
       <artifactId>support</artifactId>
       <type>test-jar</type>

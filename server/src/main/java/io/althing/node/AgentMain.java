@@ -39,6 +39,7 @@ import io.althing.registry.ModelVersion;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.values.Region;
 import io.althing.router.RouterConfig;
+import io.althing.router.kubernetes.Kubernetes;
 import io.althing.serving.backend.Backend;
 import io.althing.serving.backend.Runners;
 import io.althing.serving.gateway.ArtifactCache;
@@ -154,7 +155,10 @@ public final class AgentMain implements AutoCloseable {
                 new KnownNodes.Settings(node, config.otherNodes(), region, signer::sign), data.resolve("nodes"), json));
         var link = closeStack.push(new HttpRegistryLink(nodes,
                 closeStack.push(new KeptRegistry(data.resolve("registry"), json)), PATIENCE, json));
-        var cache = ArtifactCache.open(data.resolve("artifacts"), new RegionArtifacts(link::node));
+        var artifacts = new RegionArtifacts(link::node);
+        var cache = ArtifactCache.open(data.resolve("artifacts"), artifacts);
+        var kubernetes = closeStack.push(new Kubernetes(
+                new Kubernetes.Parts(config.gateway().host(), config.key(), artifacts, link::registration)));
         ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
         closeStack.push(background::shutdownNow);
         CompletableFuture<String> cluster = cluster(link, background);
@@ -163,7 +167,8 @@ public final class AgentMain implements AutoCloseable {
                 new BackendEntries.Parts(gateway, runners, telemetry, LABELS.capacity(), cluster, background,
                         fences -> new RouterConfig.Parts(fences, data, vertx, link::registration, observer::routed,
                                 gateway::logged, (model, version) -> link.version(model, version).thenApply(
-                                        answer -> answer.held().flatMap(ModelVersion::quarantineCause).isPresent())))));
+                                        answer -> answer.held().flatMap(ModelVersion::quarantineCause).isPresent())),
+                        kubernetes)));
         var backends = new Backends(entries.of(config), link::tags);
         var watch = closeStack.push(new BackendWatch(config, changed -> backends.replace(entries.of(changed))));
         var host = new HostByModel(backends, new GatewayHost(gateway, cache), link, watch::fault);

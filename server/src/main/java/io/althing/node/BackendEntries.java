@@ -13,6 +13,9 @@ import io.althing.node.process.CloseStack;
 import io.althing.node.process.ConfigException;
 import io.althing.registry.values.Region;
 import io.althing.router.RouterConfig;
+import io.althing.router.kubernetes.Kubernetes;
+import io.althing.serving.backend.Backend;
+import io.althing.serving.backend.Runner;
 import io.althing.serving.backend.Runners;
 import io.althing.serving.route.FenceStore;
 import io.althing.serving.route.FileFenceStore;
@@ -57,9 +60,11 @@ final class BackendEntries implements AutoCloseable {
      * @param lent what a router gets, but for its fences
      */
     record Parts(TrafficRouter gateway, Runners runners, Telemetry telemetry, int labelCapacity,
-            CompletableFuture<String> cluster, Executor background, Function<FenceStore, RouterConfig.Parts> lent) {}
+            CompletableFuture<String> cluster, Executor background, Function<FenceStore, RouterConfig.Parts> lent,
+            Kubernetes kubernetes) {}
 
-    private record Choice(Optional<RouterConfig> router, Optional<AgentConfig.Prometheus> prometheus) {}
+    private record Choice(Optional<RouterConfig> router, Optional<AgentConfig.Prometheus> prometheus,
+            Optional<VersionHost> host) {}
 
     /** @param started the configuration with which the agent runs */
     BackendEntries(AgentConfig started, Parts parts) {
@@ -85,10 +90,31 @@ final class BackendEntries implements AutoCloseable {
                 LOG.warn("the configuration has prometheus.requests but no prometheus.errors, so only the gateway's"
                         + " errors count and a failing canary may pass; add an expression for the errors of those requests");
             }
-            entries.add(new Entry(entry.selector(), entry.backend(started.gateway().timeout()).map(parts.runners()::of),
-                    steering(new Choice(entry.steered(), entry.prometheus())), entry.loading()));
+            Optional<Kubernetes.Site> site = site(entry);
+            entries.add(new Entry(entry.selector(),
+                    entry.backend(started.gateway().timeout()).map(backend -> runner(backend, site)),
+                    steering(new Choice(entry.steered().or(() -> site.flatMap(Kubernetes.Site::router)),
+                            entry.prometheus(), site.map(Kubernetes.Site::host))),
+                    entry.loading()));
         }
         return entries;
+    }
+
+    private Optional<Kubernetes.Site> site(BackendConfig entry) throws ConfigException {
+        try {
+            return entry.kubernetes().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(parts.kubernetes().site(entry.kubernetes().get(),
+                            entry.loadSeconds().map(Duration::ofSeconds).orElse(Kubernetes.USUAL_LOADING)));
+        } catch (IOException e) {
+            throw new ConfigException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private Runner runner(Backend backend, Optional<Kubernetes.Site> site) {
+        return site.isPresent() && backend instanceof Backend.Server server
+                ? site.get().runner(server, parts.runners())
+                : parts.runners().of(backend);
     }
 
     private static void requireCredentials(Path file) throws ConfigException {
@@ -106,7 +132,7 @@ final class BackendEntries implements AutoCloseable {
         }
         RouterConfig.Opened opened = choice.router().isPresent()
                 ? router(choice.router().get())
-                : new RouterConfig.Opened(parts.gateway(), VersionHost.elsewhere());
+                : new RouterConfig.Opened(parts.gateway(), choice.host().orElseGet(VersionHost::elsewhere));
         boolean routedElsewhere = opened.router().capabilities()
                 .observation() == RouterCapabilities.Observation.EXTERNAL;
         var steering = new Steering(opened.router(), observations(choice, routedElsewhere),

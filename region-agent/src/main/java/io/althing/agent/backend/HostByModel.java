@@ -50,12 +50,16 @@ public final class HostByModel implements VersionHost {
     @Override
     public void install(ModelVersion version) throws IOException, ModelLoadException {
         Optional<Runner> runner = backends.hold(version.model(), version.version()).runner();
+        VersionHost host = backends.steering(version.model()).host();
+        host.install(version);
         if (runner.isEmpty()) {
-            backends.steering(version.model()).host().install(version);
             return;
         }
         try {
             gateway.install(version, link.registration(version.model(), version.version()), runner.get());
+        } catch (ModelLoadException e) {
+            host.release(version.model(), version.version());
+            throw e;
         } finally {
             releaseUnlessLoaded(version.model(), version.version());
         }
@@ -113,8 +117,10 @@ public final class HostByModel implements VersionHost {
     @Override
     public void release(ModelName model, VersionId version) throws IOException {
         try {
-            backends.steering(model).host().release(model, version);
             gateway.release(model, version);
+            if (gateway.files(model, version).isEmpty()) {
+                backends.steering(model).host().release(model, version);
+            }
         } finally {
             releaseUnlessLoaded(model, version);
         }

@@ -65,7 +65,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 Optional.empty(), command.filter(_ -> served), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), upstreamRequests.filter(_ -> served),
                 modelMemory.filter(_ -> served && upstream.isEmpty()), router, prometheus, Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** In the order in which they count; the last selects every model. */

@@ -6,6 +6,7 @@ import io.althing.router.RouterConfig;
 import io.althing.router.ServiceConfig;
 import io.althing.router.envoy.EnvoyConfig;
 import io.althing.router.haproxy.HaproxyConfig;
+import io.althing.router.kubernetes.KubernetesConfig;
 import io.althing.router.verdict.VerdictsConfig;
 import io.althing.serving.backend.Backend;
 import io.althing.serving.gateway.GatewaySettings;
@@ -34,7 +35,8 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         Optional<Path> credentials, Optional<Integer> loadSeconds, Optional<Integer> timeoutSeconds,
         Optional<Integer> upstreamRequests, Optional<Integer> modelMemory, Optional<URI> router,
         Optional<AgentConfig.Prometheus> prometheus, Optional<OpenAiSettings> openai,
-        Optional<EnvoyConfig> envoy, Optional<HaproxyConfig> haproxy, Optional<VerdictsConfig> verdicts) {
+        Optional<EnvoyConfig> envoy, Optional<HaproxyConfig> haproxy, Optional<VerdictsConfig> verdicts,
+        Optional<KubernetesConfig> kubernetes) {
     private static final int LONGEST_LOAD_SECONDS = 86_400;
     private static final int LONGEST_REQUEST_SECONDS = 3_600;
     private static final int MOST_STREAMS = 8_192;
@@ -44,19 +46,23 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         requireSelector(models.orElse(List.of()), tags.orElse(List.of()));
         router.ifPresent(address -> ConfigFile.requireAddress("router", address));
         Map<String, Optional<?>> ofServer = new LinkedHashMap<>();
-        ofServer.put("command", command);
         ofServer.put("protocol", protocol);
         ofServer.put("servedAs", servedAs);
         ofServer.put("credentials", credentials);
         ofServer.put("timeoutSeconds", timeoutSeconds);
         ofServer.put("upstreamRequests", upstreamRequests);
-        ofServer.forEach((field, value) -> refuse(field, value, upstream.isEmpty(), "without upstream"));
-        long routers = Stream.of(router, envoy, haproxy, verdicts).filter(Optional::isPresent).count();
+        boolean routed = kubernetes.flatMap(KubernetesConfig::route).isPresent();
+        ofServer.forEach((field, value) -> refuse(field, value, routed, "beside kubernetes.route"));
+        ofServer.forEach(
+                (field, value) -> refuse(field, value, upstream.isEmpty() && kubernetes.isEmpty(), "without upstream"));
+        refuse("command", command, upstream.isEmpty(), "without upstream");
+        long routers = Stream.of(router, envoy, haproxy, verdicts, kubernetes).filter(Optional::isPresent).count();
         if (routers > 1) {
             throw new IllegalArgumentException("it names several routers; keep one");
         }
         refuse("upstream", upstream, router.isPresent(), "beside router, whose service runs the models");
         refuse("upstream", upstream, verdicts.isPresent(), "beside verdicts, whose controller runs the models");
+        refuse("upstream", upstream, kubernetes.isPresent(), "beside kubernetes, whose workloads are the servers");
         refuse("upstream", upstream, routers > 0, "where a proxy sends the requests to the servers");
         refuse("modelMemory", modelMemory, upstream.isPresent() || routers > 0, "unless the agent runs ONNX");
         refuse("loadSeconds", loadSeconds, verdicts.isPresent(), "beside verdicts");
@@ -81,7 +87,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         return new BackendConfig(Optional.of(models), Optional.empty(), Optional.of(upstream), Optional.of(protocol),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(),
-                Optional.empty(), Optional.empty(), Optional.empty());
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private static void requireSelector(List<String> models, List<String> tags) {
@@ -125,15 +131,16 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
      * @param timeout the gateway's
      */
     public Optional<Backend> backend(Duration timeout) {
-        if (steered().isPresent()) {
+        if (steered().isPresent() || kubernetes.flatMap(KubernetesConfig::route).isPresent()) {
             return Optional.empty();
         }
-        if (upstream.isEmpty()) {
+        if (upstream.isEmpty() && kubernetes.isEmpty()) {
             return Optional.of(new Backend.Onnx(
                     modelMemory.map(mebibytes -> (long) mebibytes << 20).orElse(ModelProcesses.USUAL_MEMORY), timeout));
         }
         Protocol spoken = protocol.orElse(Protocol.OIP);
-        return Optional.of(new Backend.Server(spoken, upstream.get(), command.orElse(List.of()), servedAs, credentials,
+        URI address = upstream.orElse(URI.create(spoken == Protocol.OPENAI ? "http://workload/v1" : "http://workload"));
+        return Optional.of(new Backend.Server(spoken, address, command.orElse(List.of()), servedAs, credentials,
                 timeoutSeconds.map(Duration::ofSeconds)
                         .orElse(spoken == Protocol.OPENAI ? OpenAiSettings.WHOLE_ANSWER : timeout),
                 upstreamRequests.map(OptionalInt::of).orElseGet(OptionalInt::empty),
@@ -143,7 +150,8 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
 
     /** How long a version may be missing. The wait for a started server is part of each attempt. */
     public Duration loading() {
-        return loadSeconds.filter(_ -> command.isEmpty()).map(Duration::ofSeconds).orElse(VersionHost.USUAL_LOADING);
+        return loadSeconds.filter(_ -> command.isEmpty() && kubernetes.isEmpty()).map(Duration::ofSeconds)
+                .orElse(VersionHost.USUAL_LOADING);
     }
 
     /** Whether Prometheus is asked for the user's own requests, but for the gateway's errors. */
@@ -155,6 +163,7 @@ public record BackendConfig(Optional<List<String>> models, Optional<List<String>
         return new BackendConfig(models, tags, upstream, protocol, command, servedAs,
                 credentials.map(file::resolveSibling), loadSeconds, timeoutSeconds, upstreamRequests, modelMemory,
                 router, prometheus.map(own -> own.beside(file)), openai.map(own -> own.in(file.resolveSibling(""))),
-                envoy.map(own -> own.beside(file)), haproxy, verdicts.map(own -> own.beside(file)));
+                envoy.map(own -> own.beside(file)), haproxy, verdicts.map(own -> own.beside(file)),
+                kubernetes.map(own -> own.beside(file)));
     }
 }
