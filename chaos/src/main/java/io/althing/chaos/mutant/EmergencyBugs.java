@@ -11,14 +11,16 @@ final class EmergencyBugs {
     static List<Mutant> all() {
         return List.of(
                 rule("forgets-what-served-well", "an abort takes a version that served well from the rollback targets",
-                        "WellServed", "before", Advices.No.class),
-                rule("quarantines-the-slower", "a version that served well is quarantined for its speed", "WellServed",
+                        "standing.WellServed", "before", Advices.No.class),
+                rule("quarantines-the-slower", "a version that served well is quarantined for its speed",
+                        "standing.WellServed",
                         "aboutSpeed", Advices.No.class),
-                rule("hurries-unapproved", "whoever asks for a full promotion approves it", "Approvals",
+                rule("hurries-unapproved", "whoever asks for a full promotion approves it", "rollout.Approvals",
                         "unfitApprover", Advices.Empty.class),
-                rule("hurries-where-forbidden", "allowUrgent: false forbids nothing", "UrgentRollouts", "forbidding",
+                rule("hurries-where-forbidden", "allowUrgent: false forbids nothing", "rollout.UrgentRollouts",
+                        "forbidding",
                         Advices.NoneOfThem.class),
-                rule("takes-any-reason", "any reason overrides a quarantine", "Quarantine", "refusal",
+                rule("takes-any-reason", "any reason overrides a quarantine", "standing.Quarantine", "refusal",
                         Advices.Empty.class));
     }
 

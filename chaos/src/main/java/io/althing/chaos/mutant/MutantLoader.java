@@ -5,15 +5,19 @@ import java.io.InputStream;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.description.type.TypeDescription;
 import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.dynamic.DynamicType;
+import net.bytebuddy.dynamic.scaffold.MethodGraph;
 import net.bytebuddy.matcher.ElementMatchers;
 import net.bytebuddy.pool.TypePool;
 
 /** Loads the house anew, with one bug planted, beside the house that runs. */
 final class MutantLoader extends ClassLoader {
     private static final String HOUSE = "io.althing.";
+
+    private static final ClassFileLocator FILES = ClassFileLocator.ForClassLoader
+            .of(MutantLoader.class.getClassLoader());
+    private static final TypePool TYPES = TypePool.Default.WithLazyResolution.of(FILES);
 
     private final Optional<Mutant> mutant;
     private boolean planted;
@@ -50,14 +54,14 @@ final class MutantLoader extends ClassLoader {
 
     private byte[] mutated(Mutant bug) {
         planted = true;
-        return rewritten(getParent(), bug.type(), bug.plant());
+        return rewritten(bug.type(), bug.plant());
     }
 
     /** A class after a change, which reaches its lambdas too: Byte Buddy passes over all synthetic methods unless told otherwise. */
-    static byte[] rewritten(ClassLoader from, String name, UnaryOperator<DynamicType.Builder<?>> plant) {
-        ClassFileLocator files = ClassFileLocator.ForClassLoader.of(from);
-        TypeDescription type = TypePool.Default.of(files).describe(name).resolve();
-        return plant.apply(new ByteBuddy().ignore(ElementMatchers.isBridge()).redefine(type, files)).make().getBytes();
+    static byte[] rewritten(String name, UnaryOperator<DynamicType.Builder<?>> plant) {
+        return plant.apply(new ByteBuddy().with(MethodGraph.Compiler.ForDeclaredMethods.INSTANCE)
+                .ignore(ElementMatchers.isBridge()).decorate(TYPES.describe(name).resolve(), FILES)).make(TYPES)
+                .getBytes();
     }
 
     private byte[] bytes(String name) throws ClassNotFoundException {

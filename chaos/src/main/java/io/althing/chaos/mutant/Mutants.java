@@ -1,15 +1,16 @@
 package io.althing.chaos.mutant;
 
 import static net.bytebuddy.matcher.ElementMatchers.isDeclaredBy;
+import static net.bytebuddy.matcher.ElementMatchers.nameStartsWith;
 import static net.bytebuddy.matcher.ElementMatchers.named;
 
 import io.althing.agent.journal.JournalAct;
 import io.althing.audit.CompactRange;
 import io.althing.chaos.stores.StoresDrill;
 import io.althing.registry.ModelVersion;
+import io.althing.registry.Part;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Rollout;
 import io.althing.registry.StateDelta;
 import io.althing.serving.route.RouteTarget;
 import io.althing.store.LogRecord;
@@ -21,7 +22,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import net.bytebuddy.asm.Advice;
 import net.bytebuddy.asm.MemberSubstitution;
+import net.bytebuddy.description.method.MethodDescription;
 import net.bytebuddy.dynamic.DynamicType;
+import net.bytebuddy.matcher.ElementMatcher;
 
 /** Every bug that the simulation, a loss of power or a drill of a single part must show. To add one, add a line. */
 final class Mutants {
@@ -99,47 +102,49 @@ final class Mutants {
                         STORE + "state.BatchState",
                         calls("row", method(Map.class, "get", Object.class),
                                 planted("unseen", Map.class, Object.class))),
-                mutant("tallies-twice", "each region's vote is counted twice", RULES + "VoteCounting",
+                mutant("tallies-twice", "each region's vote is counted twice", RULES + "policy.VoteCounting",
                         woven("regions", Advices.Twice.class)),
                 mutant("ignores-deadlines", "a rollback vote stays open after its deadline",
-                        RULES + "RollbackVoteDecisions",
+                        RULES + "rollback.RollbackVoteDecisions",
                         woven("atDeadline", Advices.NoneOfThem.class)),
-                mutant("decides-and-does-not-do", "a decided rollback leaves the regions as they are", RULES
-                        + "Withdrawals", woven("withdraw", Advices.NoneOfThem.class)),
-                mutant("accepts-stale-revisions", "If-Match is not looked at", RULES + "DecisionContext",
+                mutant("decides-and-does-not-do", "a decided rollback leaves the regions as they are",
+                        RULES + "rollback.RollbackVoteDecisions",
+                        without("rollBack", RULES + "rollback.Withdrawals", "withdraw")),
+                mutant("accepts-stale-revisions", "If-Match is not looked at", RULES + "core.DecisionContext",
                         woven("stale", Advices.Empty.class)),
-                mutant("checks-no-signature", "anybody may vote for a region", RULES + "DecisionContext",
+                mutant("checks-no-signature", "anybody may vote for a region", RULES + "core.DecisionContext",
                         woven("signedBy", Advices.Yes.class)),
                 mutant("checks-no-region", "one region's agent may speak for another's",
                         REGISTRY + "command.CommandRules",
                         woven("regional", Advices.Empty.class)),
-                mutant("goes-on-during-a-rollback-vote", "an open rollback vote stops nobody", RULES + "StepGates",
-                        instead("halted", RULES + "RollbackVoteDecisions", "isOpen",
-                                planted("noneOpen", RegistryState.class, Rollout.class))),
-                mutant("overtakes-waves", "a region does not wait for the wave before it", RULES + "StartGates",
+                mutant("goes-on-during-a-rollback-vote", "an open rollback vote stops nobody", RULES + "gate.StepGates",
+                        instead("halted", RULES + "gate.StepGates", "vote",
+                                planted("nothing", Object.class, Object.class))),
+                mutant("overtakes-waves", "a region does not wait for the wave before it", RULES + "gate.StartGates",
                         woven("waves", Advices.Empty.class)),
-                mutant("skips-pauses", "timed pauses are not waited for", RULES + "Policies",
+                mutant("skips-pauses", "timed pauses are not waited for", RULES + "policy.Policies",
                         woven("pauseAfter", Advices.NoTime.class)),
-                mutant("needs-no-evidence", "a step is taken that was not passed", RULES + "StepGates",
-                        calls("step", method(RegionRollout.class, "passed"),
-                                planted("allPassed", RegionRollout.class))),
-                mutant("promotes-without-evidence", "100 % needs no evidence that harm is small", RULES + "StepGates",
+                mutant("needs-no-evidence", "a step is taken that was not passed", RULES + "gate.StepGates",
+                        calls("evidence", method(Part.Step.class, "passed"), planted("always", Object.class))),
+                mutant("promotes-without-evidence", "100 % needs no evidence that harm is small",
+                        RULES + "gate.StepGates",
                         calls("lacksProof", method(RegionRollout.class, "promotable"),
-                                planted("surely", RegionRollout.class))),
-                mutant("approves-its-own", "who asked for a rollout may approve it", RULES + "Approvals",
-                        without("unfitApprover", RULES + "Approvals", "sameHand")),
-                mutant("needs-one-approval", "one approval does where two are needed", RULES + "Approvals",
+                                planted("always", Object.class))),
+                mutant("approves-its-own", "who asked for a rollout may approve it", RULES + "rollout.Approvals",
+                        without("unfitApprover", RULES + "rollout.Approvals", "sameHand")),
+                mutant("needs-one-approval", "one approval does where two are needed", RULES + "gate.ApprovalCount",
                         woven("needed", Advices.AtMostOne.class)),
                 mutant("rolls-out-the-quarantined", "a quarantined version needs no reason", RULES
-                        + "RolloutRequests",
-                        instead("refusal", RULES + "Quarantine", "refusal",
+                        + "rollout.RolloutRequests",
+                        instead("refusal", RULES + "standing.Quarantine", "refusal",
                                 planted("innocent", RegistryState.class, ModelVersion.class, boolean.class,
                                         String.class))),
                 mutant("succeeds-early", "a rollout succeeds before its regions confirm that they serve the version",
-                        RULES + "Settlement", woven("unconfirmed", Advices.NoneOfThem.class)),
+                        RULES + "core.Targets", woven("unconfirmed", Advices.NoneOfThem.class)),
                 mutant("agrees-by-majority", "two of three make the first policies active", RULES
-                        + "PolicyDecisions", woven("needed", Advices.AtMostTwo.class)),
-                mutant("does-not-cap-ticks", "an hour without quorum passes at once", RULES + "ClusterDecisions",
+                        + "policy.PolicyDecisions", woven("needed", Advices.AtMostTwo.class)),
+                mutant("does-not-cap-ticks", "an hour without quorum passes at once",
+                        RULES + "cluster.ClusterDecisions",
                         calls("tick", method(Math.class, "min", long.class, long.class),
                                 planted("unbounded", long.class, long.class))),
                 mutant("skips-the-journal", "a local rollback is done and not written down", JOURNAL + "Journal",
@@ -209,6 +214,15 @@ final class Mutants {
             Method planted) {
         return builder -> builder.visit(MemberSubstitution.relaxed()
                 .method(named(method).and(isDeclaredBy(named(type)))).replaceWith(planted).on(named(within)));
+    }
+
+    /** Within one method and its lambdas, calls to another go to a planted one. */
+    static UnaryOperator<DynamicType.Builder<?>> within(String method, String type, String called,
+            Method planted) {
+        ElementMatcher.Junction<MethodDescription> place = named(method)
+                .or(nameStartsWith("lambda$" + method + "$"));
+        return builder -> builder.visit(MemberSubstitution.relaxed()
+                .method(named(called).and(isDeclaredBy(named(type)))).replaceWith(planted).on(place));
     }
 
     /** Within one method, calls to another are left out. */

@@ -8,17 +8,21 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.ServingTarget;
 import io.althing.registry.StateDelta;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
 import io.althing.registry.region.Applied;
+import io.althing.registry.rules.core.PendingEvents;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.Policies;
+import io.althing.registry.rules.rollback.Withdrawal;
+import io.althing.registry.rules.rollback.Withdrawals;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.Sha256;
-import io.althing.registry.values.VersionId;
 import io.althing.serving.route.RouteTarget;
 import io.althing.store.LogRecord;
 import io.althing.store.Receipt;
@@ -55,21 +59,6 @@ public final class Planted {
     /** A later moment is not noticed. */
     public static boolean never(Instant one, Instant other) {
         return false;
-    }
-
-    /** No rollback vote is open. */
-    public static boolean noneOpen(RegistryState state, Rollout rollout) {
-        return false;
-    }
-
-    /** Everything was passed. */
-    public static int allPassed(RegionRollout part) {
-        return Integer.MAX_VALUE;
-    }
-
-    /** Harm is small, surely. */
-    public static boolean surely(RegionRollout part) {
-        return true;
     }
 
     /** No bound. */
@@ -149,6 +138,26 @@ public final class Planted {
         return Optional.empty();
     }
 
+    /** There is none of these two. */
+    public static Optional<?> nothing(Object one, Object other) {
+        return Optional.empty();
+    }
+
+    /** There is one. */
+    public static Optional<?> something(Object one, Object other) {
+        return Optional.of(other);
+    }
+
+    /** Regions that the version has yet to reach are overlooked. */
+    public static void whereServed(PendingEvents story, Withdrawal all) {
+        List<Region> serving = Targets.served(story.state(), all.model()).stream()
+                .filter(target -> target.names(all.version()) || target.lingering().contains(all.version()))
+                .map(ServingTarget::region).toList();
+        Withdrawals.withdraw(story,
+                new Withdrawal(all.model(), all.version(), all.regions().and(serving::contains), all.cause(),
+                        all.to()));
+    }
+
     /** No two texts are alike. */
     public static boolean differ(String one, String other) {
         return false;
@@ -184,16 +193,6 @@ public final class Planted {
     private static int offset(Window window, long second) {
         return window.offsets().stream().filter(offset -> offset.from() <= second).mapToInt(Window.Offset::seconds)
                 .reduce(0, (_, last) -> last);
-    }
-
-    /** No region waits for its turn. */
-    public static RegionRollout.Phase waitsNoMore(RegionRollout part) {
-        return RegionRollout.Phase.ROLLED_BACK;
-    }
-
-    /** There is always somewhere to go. */
-    public static Optional<VersionId> somewhere(RegistryState state, Object target, Object condemned) {
-        return Optional.of(new VersionId("somewhere"));
     }
 
     /** The first step that users notice, if there is at most one before it. */

@@ -6,9 +6,6 @@ import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
-import net.bytebuddy.ByteBuddy;
-import net.bytebuddy.dynamic.ClassFileLocator;
-import net.bytebuddy.pool.TypePool;
 import org.jspecify.annotations.Nullable;
 
 /** Plants a bug in a process of its own: a Java agent whose argument is the bug's name. */
@@ -34,9 +31,7 @@ public final class PlantingAgent {
             if (!name.replace('/', '.').equals(mutant.type())) {
                 return null;
             }
-            ClassFileLocator files = ClassFileLocator.ForClassLoader.of(loader);
-            var type = TypePool.Default.of(files).describe(mutant.type()).resolve();
-            return mutant.plant().apply(new ByteBuddy().redefine(type, files)).make().getBytes();
+            return MutantLoader.rewritten(mutant.type(), mutant.plant());
         }
     }
 }

@@ -22,13 +22,16 @@ final class ProbationBugs {
 
     static List<Mutant> all() {
         return List.of(
-                bug("has-no-probation", "a version with all users is not put on probation", "registry.rules.Probations",
+                bug("has-no-probation", "a version with all users is not put on probation",
+                        "registry.rules.rollback.Probations",
                         "advanced", Advices.NotDone.class),
-                bug("fails-no-probation", "the previous version answers for a failing one for ever", "agent.Probations",
+                bug("fails-no-probation", "the previous version answers for a failing one for ever",
+                        "agent.probation.Probations",
                         "failed", Advices.Empty.class),
                 bug("asks-before-it-goes-back", "a failed probation waits for the registry", "agent.plan.SafetyPlan",
                         "failedProbation", Advices.Empty.class),
-                bug("votes-on-no-probation", "a rollout that has ended gets no vote", "registry.rules.Probations",
+                bug("votes-on-no-probation", "a rollout that has ended gets no vote",
+                        "registry.rules.rollback.Probations",
                         "reopening", Advices.Empty.class),
                 bug("blames-outages-on-probation", "what both versions fail counts against the new one",
                         "serving.gateway.RequestReport", "result", AlwaysRescued.class),

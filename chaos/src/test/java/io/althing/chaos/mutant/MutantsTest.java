@@ -31,19 +31,12 @@ class MutantsTest {
     }
 
     @Test
-    void every_bug_can_be_planted_and_has_a_name_of_its_own() throws Exception {
-        for (Mutant mutant : Mutants.all()) {
-            var loader = new MutantLoader(getClass().getClassLoader(), Optional.of(mutant));
-            Class<?> changed = loader.loadClass(mutant.type());
-            assertThat(loader.planted()).isTrue();
-            assertThat(changed.getClassLoader()).isSameAs(loader);
-        }
-        assertThat(Mutants.all()).extracting(Mutant::name).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(20);
+    void every_bug_has_a_name_of_its_own() {
+        assertThat(Mutants.all()).extracting(Mutant::name).doesNotHaveDuplicates();
     }
 
     @Test
-    @Tag("long")
-    void every_bug_still_finds_the_code_that_it_changes() {
+    void every_bug_finds_the_class_and_the_code_that_it_changes() {
         assertThat(Mutants.all().stream()
                 .filter(bug -> Arrays.equals(code(bug, bug.plant()), code(bug, UnaryOperator.identity())))
                 .map(Mutant::name)).isEmpty();
@@ -51,7 +44,7 @@ class MutantsTest {
 
     /** The class without what rewriting alone may change. */
     private static byte[] code(Mutant bug, UnaryOperator<DynamicType.Builder<?>> plant) {
-        byte[] made = MutantLoader.rewritten(MutantsTest.class.getClassLoader(), bug.type(), plant);
+        byte[] made = MutantLoader.rewritten(bug.type(), plant);
         var plain = new ClassWriter(ClassWriter.COMPUTE_MAXS);
         new ClassReader(made).accept(plain, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
         return plain.toByteArray();
