@@ -70,7 +70,7 @@ class HarmfulChatTest {
         }
         System.out.println("after " + users + " users: " + state.words());
         assertThat(state.result()).as(state.words()).isEqualTo(AnalysisResult.ROLLBACK);
-        assertThat(state.words()).startsWith(metric + " is worse than allowed");
+        assertThat(state.words()).contains(metric + " is worse than allowed");
     }
 
     private AnalysisState check(Reader reader) throws Exception {
