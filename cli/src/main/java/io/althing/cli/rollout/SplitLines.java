@@ -1,6 +1,10 @@
 package io.althing.cli.rollout;
 
 import io.althing.answer.AgentPage;
+import io.althing.client.ApiClient;
+import io.althing.client.ApiRequest;
+import io.althing.client.ApiResponse;
+import io.althing.client.UserError;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,7 +12,17 @@ import java.util.Optional;
 final class SplitLines {
     private SplitLines() {}
 
-    static List<String> of(List<AgentPage> agents) {
+    /** Of the agents of the client's one node; none if it does not say. */
+    static List<String> at(ApiClient client) {
+        try {
+            ApiResponse answer = client.send(ApiRequest.get("/v1/agents").briefly());
+            return answer.ok() ? of(answer.items(AgentPage.class)) : List.of();
+        } catch (UserError _) {
+            return List.of();
+        }
+    }
+
+    private static List<String> of(List<AgentPage> agents) {
         return agents.stream().flatMap(agent -> agent.splits().orElse(List.of()).stream()
                 .map(split -> agent.region() + agent.name().map(", agent "::concat).orElse("") + ": " + line(split)))
                 .distinct().toList();

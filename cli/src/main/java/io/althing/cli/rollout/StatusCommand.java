@@ -2,7 +2,6 @@ package io.althing.cli.rollout;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.answer.AgentPage;
 import io.althing.answer.ClusterStatus;
 import io.althing.answer.RegionStatus;
 import io.althing.cli.options.ClusterOptions;
@@ -103,8 +102,7 @@ public final class StatusCommand implements Callable<Integer> {
                 throw new UserError(ExitCode.UNREACHABLE, "no region can be reached; is the cluster running?");
             }
             serving(client.asking(answered));
-            answered.forEach(place -> SplitLines.of(list(client.asking(List.of(place)), "/v1/agents", AgentPage.class))
-                    .forEach(cluster.out()::println));
+            answered.forEach(place -> SplitLines.at(client.asking(List.of(place))).forEach(cluster.out()::println));
             FreezeCommand.print(list(client.asking(answered), FreezeCommand.PATH, Freeze.class), cluster.out());
             AlarmCommands.print(list(client.asking(answered), AlarmCommands.PATH, Alarm.class), cluster.out());
         }
