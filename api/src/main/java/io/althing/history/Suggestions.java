@@ -5,7 +5,7 @@ import io.althing.registry.RegionEvidence;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Vote;
 import io.althing.registry.command.Event;
-import io.althing.registry.evidence.SloWords;
+import io.althing.registry.evidence.LogWealth;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.policy.PolicyRanges;
 import io.althing.registry.policy.RegionPolicy;
@@ -16,6 +16,7 @@ import io.althing.registry.values.VersionId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,8 @@ final class Suggestions {
     /** A first step up to this share is small already. */
     private static final int SMALL = 500;
     private static final int SMALLEST = 100;
+    /** Standard deviations. */
+    private static final double BEYOND_CHANCE = 3;
     private static final String ACCURACY = "accuracy";
 
     private final RolloutRows rows;
@@ -74,19 +77,44 @@ final class Suggestions {
                 .flatMap(vote -> {
                     List<Event.RegionAdvanced> steps = events(story, Event.RegionAdvanced.class)
                             .filter(step -> step.region().equals(vote.region())).toList();
-                    if (vote.basis().contains(SloWords.STABLE_TOO)) {
-                        return Optional.of(new Suggestion(
-                                "In " + vote.region() + ", the stable version missed the slo too",
-                                "Look for a cause that both versions share, or set an slo in spec.analysis.metrics that the stable version meets"));
-                    }
-                    if (vote.basis().contains(SloWords.NOT_SHOWN_WORSE)) {
-                        return Optional.of(new Suggestion(
+                    return bySlo(vote).or(() -> steps.size() == 1
+                            ? first(vote, steps.getFirst().weightBasisPoints())
+                            : later(vote, steps));
+                });
+    }
+
+    /** The metric with the most evidence has an slo, and its counts do not blame the version alone. */
+    private Optional<Suggestion> bySlo(Vote vote) {
+        return vote.evidence().metrics().stream()
+                .max(Comparator.comparingLong(
+                        metric -> metric.components().stream().mapToLong(LogWealth::nanoNats).max().orElse(0)))
+                .filter(metric -> metric.stable().trials() > 0 && !exceeds(metric.canary(), pooled(metric)))
+                .flatMap(metric -> allowed(vote.region(), metric.name()).map(slo -> exceeds(metric.stable(), slo)
+                        ? new Suggestion("In " + vote.region() + ", the stable version missed the slo too",
+                                "Look for a cause that both versions share, or set an slo in spec.analysis.metrics that the stable version meets")
+                        : new Suggestion(
                                 "In " + vote.region() + ", the slo decided before " + version
                                         + " was shown to be worse than the stable version",
-                                "See whether the stable version failed too at that time; if so, look for a cause that both share"));
-                    }
-                    return steps.size() == 1 ? first(vote, steps.getFirst().weightBasisPoints()) : later(vote, steps);
-                });
+                                "See whether the stable version failed too at that time; if so, look for a cause that both share")));
+    }
+
+    /** The share of harmful outcomes that the metric's slo allows, if it has one. */
+    private Optional<Double> allowed(Region region, String metric) {
+        return Optional.ofNullable(rows.policies().get(region)).stream()
+                .flatMap(policy -> policy.analysis().metrics().stream()).filter(rule -> rule.name().equals(metric))
+                .findFirst().flatMap(rule -> rule.slo().map(
+                        slo -> rule.bad() == MetricRule.Bad.INCREASE ? slo.doubleValue() : 1 - slo.doubleValue()));
+    }
+
+    private static double pooled(RegionEvidence.Metric metric) {
+        return (double) (metric.canary().harmful() + metric.stable().harmful())
+                / (metric.canary().trials() + metric.stable().trials());
+    }
+
+    /** Whether the arm has more harmful outcomes than chance explains at that share. */
+    private static boolean exceeds(RegionEvidence.ArmCounts arm, double share) {
+        double expected = share * arm.trials();
+        return arm.harmful() > expected + BEYOND_CHANCE * Math.sqrt(expected * (1 - share) + 1);
     }
 
     /** Whether the region's own analysis failed, which needs more evidence than a vote does. */

@@ -21,13 +21,7 @@ class SentencesTest {
     void no_code_searches_or_cuts_a_sentence() {
         assertThat(mainFilesWith(
                 SENTENCE + "\\s*\\.(startsWith|endsWith|contains|indexOf|matches|replace\\w*|split|substring)\\("))
-                .isSubsetOf(
-                        // a region signs its vote's basis as a text
-                        "Suggestions.java",
-                        // a model's own process tells its fault as a text
-                        "RegisteredModel.java",
-                        // promises about what people are told
-                        "SomebodyIsAwaited.java", "AnsweredRollbackHolds.java");
+                .isEmpty();
     }
 
     @Test

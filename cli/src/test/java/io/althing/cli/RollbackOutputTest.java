@@ -3,9 +3,17 @@ package io.althing.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.althing.client.ExitCode;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RollbackOutputTest extends AlthingSetUp {
+    /** A rollback goes to the region that first shows a quorum, and only one of the two has these answers. */
+    @BeforeEach
+    void one_region() throws IOException {
+        FakeRegion.endpoints(us).write(target());
+    }
+
     @Test
     void a_rollback_names_the_canary_that_users_get_beside_the_stable_version() {
         us.answer("POST /v1/models/digits/rollback", 200, "{\"version\":\"v2\",\"regions\":[\"us-east\"]}");

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.RegionPolicy.Step;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
@@ -38,16 +39,17 @@ class NamedWayBackStoryTest {
         town.confirmAll();
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
 
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail())
-                .endsWith("If v1 does harm, too, name it: althing rollback digits v1 --reason TEXT");
+        assertThat(Causes.advisedRollbacks(town.refused(OPERATOR, town.rollback(Optional.empty())).why()))
+                .containsExactly("v1");
     }
 
     @Test
     void a_second_person_who_names_no_version_leaves_the_one_that_the_first_restored() {
         restoredInUs();
         town.at(Town.NOON.plusSeconds(599));
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail()).isEqualTo(
-                "digits v3 was rolled back 599 s ago. If v2 does harm, too, name it: althing rollback digits v2 --reason TEXT");
+        Cause why = town.refused(OPERATOR, town.rollback(Optional.empty())).why();
+        assertThat(Causes.facts(why, RollbackRefusal.JUST_ROLLED_BACK)).containsExactly("digits v3 599");
+        assertThat(Causes.advisedRollbacks(why)).containsExactly("v2");
         assertThat(town.target(US).words()).isEqualTo("v2");
 
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
@@ -230,9 +232,8 @@ class NamedWayBackStoryTest {
     @Test
     void a_region_that_the_version_leaves_in_steps_is_sent_to_none_that_never_served() {
         leavingAp(V1);
-        assertThat(town.refused(OPERATOR,
-                new Command.RollbackModel(DIGITS, Optional.of(V3), Optional.of(V2), List.of(), "harm")).detail())
-                .contains("v2 has in no region");
+        assertThat(Causes.facts(town.refused(OPERATOR, Script.rollback("rollback v3 to v2")).why(),
+                RollbackRefusal.GOAL_UNTRIED)).containsExactly("digits v2");
     }
 
     private void leavingAp(VersionId stable) {
@@ -276,7 +277,7 @@ class NamedWayBackStoryTest {
         town.does(OPERATOR, new Command.RequestRollout(next, DIGITS, V2, List.of(), "better"));
         town.does(OPERATOR, town.rollback(Optional.of(V2), AP, US));
         assertThat(town.part(next, AP).phase()).isEqualTo(RegionRollout.Phase.ROLLED_BACK);
-        assertThat(town.part(next, EU).why()).contains("no region of a wave before promoted");
+        assertThat(town.part(next, EU).cause().parts()).hasAtLeastOneElementOfType(Cause.WaveRolledBack.class);
     }
 
     @Test
@@ -355,8 +356,8 @@ class NamedWayBackStoryTest {
         town.promote(id, US);
         town.advance(id, AP);
         town.does(Town.agent(AP), Papers.failedAnalysis(town, new RollbackVoteId(town.ulid()), before, AP));
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.empty())).detail())
-                .contains("althing rollback digits v3", "althing rollback digits v2");
+        assertThat(Causes.advisedRollbacks(town.refused(OPERATOR, town.rollback(Optional.empty())).why()))
+                .containsExactly("v3", "v2");
     }
 
     @Test

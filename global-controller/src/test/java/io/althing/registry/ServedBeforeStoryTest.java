@@ -16,6 +16,7 @@ import io.althing.registry.command.CommandRules;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.policy.Window;
+import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
@@ -38,15 +39,11 @@ class ServedBeforeStoryTest {
         assertThat(town.target(AP).words()).isEqualTo("v2");
         assertThat(town.target(EU).words()).isEqualTo("v1");
         assertThat(town.rollout(next).state()).isEqualTo(Rollout.State.ROLLING_BACK);
-        assertThat(town.rollout(next).why()).contains("brought v2 to ap-south", "althing rollback digits v2");
-    }
-
-    @Test
-    void an_outage_while_others_catch_up_costs_a_region_no_version() {
-        town.promote(town.rollout(V2, AP), AP);
-        town.promote(town.rollout(V2), AP);
-        town.cannotServe(AP, V2, "the model server is away");
-        assertThat(town.target(AP).words()).isEqualTo("v2");
+        assertThat(Causes.of(town.rollout(next).cause(), Cause.StillServed.class)).singleElement().satisfies(still -> {
+            assertThat(still.version()).isEqualTo(V2);
+            assertThat(still.regions()).containsExactly(AP);
+            assertThat(still.remedy()).isNotEqualTo(Cause.Remedy.STOP_IF_HARMFUL);
+        });
     }
 
     @Test
@@ -113,7 +110,8 @@ class ServedBeforeStoryTest {
         var stop = new Command.StopServing(DIGITS, List.of(), "harm");
         town.does(OPERATOR, stop);
         town.confirm(AP);
-        assertThat(town.refused(OPERATOR, stop).detail()).endsWith("Not confirmed yet by eu-west, us-east");
+        assertThat(Causes.facts(town.refused(OPERATOR, stop).why(), RollbackRefusal.NOT_CONFIRMED))
+                .containsExactly("eu-west us-east");
     }
 
     @Test
@@ -140,29 +138,10 @@ class ServedBeforeStoryTest {
         town.advance(fix, EU);
         town.cannotServe(EU, V2, "the model server is away");
         assertThat(town.target(EU).words()).isEqualTo("v1");
-        assertThat(town.rollout(fix).why()).contains("cannot serve digits v2", "it keeps v1");
+        assertThat(town.rollout(fix).cause().parts()).hasAtLeastOneElementOfType(Cause.CannotServe.class)
+                .contains(new Cause.KeptPrevious(V1));
         town.confirm(EU);
         assertThat(town.rollout(fix).state()).isEqualTo(Rollout.State.ROLLED_BACK);
-    }
-
-    @Test
-    void a_rollout_during_an_outage_does_not_take_the_model_from_a_region() {
-        euGoesAllAtOnce();
-        town.cannotServe(EU, V1, "the model server is away");
-        town.advance(town.rollout(V2, EU), EU);
-        town.cannotServe(EU, V2, "the model server is away");
-        assertThat(town.target(EU).words()).isEqualTo("v1");
-    }
-
-    @Test
-    void a_version_that_was_rolled_back_while_the_fix_loaded_is_not_kept() {
-        for (Region[] regions : new Region[][]{{}, {EU}}) {
-            euGoesAllAtOnce();
-            town.advance(town.rollout(V2, EU), EU);
-            town.does(OPERATOR, town.rollback(Optional.of(V1), regions));
-            town.cannotServe(EU, V2, "the model server is away");
-            assertThat(town.target(EU).stable()).isEmpty();
-        }
     }
 
     @Test

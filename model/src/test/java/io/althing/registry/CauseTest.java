@@ -99,6 +99,28 @@ class CauseTest {
         assertThat(ShortCauses.of(cause, 32).main()).hasSameClassAs(cause.main());
     }
 
+    @ParameterizedTest
+    @MethodSource("causes")
+    void a_paused_rollout_names_the_command_that_resumes_it(Cause cause) {
+        assertThat(new Wait.NotRunning(new RolloutId(ULID), Rollout.State.PAUSED, cause).detail())
+                .contains("althing rollout resume " + ULID);
+    }
+
+    @Test
+    void a_wait_for_a_person_names_the_command_that_ends_it() {
+        Map.of(Wait.Approval.class, "approve", Wait.Person.class, "promote", Wait.ClosedWindow.class, "promote")
+                .forEach((kind, command) -> assertThat(((Wait) sample(kind)).detail())
+                        .contains("althing rollout " + command + " " + ULID));
+    }
+
+    @Test
+    void a_wait_for_a_report_names_the_region() {
+        assertThat(Stream.of(Wait.OfReport.class, Wait.OfSilence.class, Wait.OfMonitoring.class, Wait.Evidence.class,
+                Wait.Proof.class, Wait.Validation.class, Wait.AgentRolledBack.class).flatMap(CauseTest::kinds))
+                .allSatisfy(kind -> assertThat(((Wait) sample(kind)).detail().replace("agent some-text of ", ""))
+                        .startsWith("some-text "));
+    }
+
     @Test
     void a_row_of_an_earlier_release_keeps_its_sentence_and_its_bytes() {
         String row = """

@@ -9,7 +9,6 @@ import io.althing.canary.metric.MetricSettings;
 import io.althing.canary.metric.Standing;
 import io.althing.canary.metric.Threshold;
 import io.althing.registry.evidence.LogWealth;
-import io.althing.registry.evidence.SloWords;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
@@ -202,8 +201,8 @@ record VerdictRule(CanarySettings settings, Evidence evidence, Check.Totals tota
             return "";
         }
         return lately.stream().anyMatch(each -> misses(each.stable(), allowed, BEYOND_CHANCE))
-                ? SloWords.STABLE_TOO
-                : SloWords.NOT_SHOWN_WORSE;
+                ? ", and so does stable"
+                : ", though it is not shown to be worse than stable";
     }
 
     /** By the binomial tail of the canary's part of all failures. An slo often decides before the comparison's own evidence has grown. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param time what the piece says, if it is such a time
  */
 public record Phrase(String words, Optional<Instant> time) {
-    private static final Pattern TIME = Pattern.compile("(?<=until |since )[0-9-]{10}T[0-9:.]+Z");
+    private static final Pattern TIME = Pattern.compile("(?<= )[0-9-]{10}T[0-9:.]+Z");
     /** A reason may name any time, and browsers cannot write all of them in every zone. */
     private static final Instant LAST = Instant.parse("9999-01-01T00:00:00Z");
 

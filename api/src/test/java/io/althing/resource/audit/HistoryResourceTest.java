@@ -24,6 +24,7 @@ import io.althing.resource.Reply;
 import io.althing.resource.TestRegion;
 import io.althing.store.Consistency;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -70,7 +71,7 @@ class HistoryResourceTest {
         RegionPolicy.Analysis a = p.analysis();
         MetricRule m = a.metrics().getFirst();
         var errors = new MetricRule("error_rate", m.kind(), m.quantile(), MetricRule.Bad.INCREASE, m.rollbackBeyond(),
-                m.promoteWithin(), m.slo(), m.share(), Optional.empty(), m.mode());
+                m.promoteWithin(), Optional.of(new BigDecimal("0.02")), m.share(), Optional.empty(), m.mode());
         return place.equals(Town.US)
                 ? new RegionPolicy(place, p.owner(), p.strategy(), p.steps(),
                         new RegionPolicy.Analysis(a.intervalMillis(), a.minSampleSize(), a.maxDurationMillis(),
@@ -233,11 +234,16 @@ class HistoryResourceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"and so does stable, slo too", "though it is not shown to be worse than stable, slo decided"})
-    void no_smaller_step_is_advised_if_stable_may_miss_the_slo_too(String words, String fact) {
+    @CsvSource({"20, 60, slo too", "12, 15, slo decided", "80, 15, found harm at its first step"})
+    void a_smaller_step_is_advised_only_if_the_canary_alone_misses_the_slo(int canary, int stable, String fact) {
         String rollout = rollout("v2", "better");
-        advance(rollout, Town.AP);
-        findsHarm(rollout, Town.AP, Papers.evidence(9, 4.7), "the canary misses the slo of 2 %, " + words);
+        advance(rollout, Town.US);
+        RegionEvidence usual = Papers.evidence(9, 4.7);
+        RegionEvidence.Metric m = usual.metrics().getFirst();
+        var errors = new RegionEvidence.Metric("error_rate", m.kind(), m.boundary(), m.share(), m.components(),
+                new RegionEvidence.ArmCounts(200, canary), new RegionEvidence.ArmCounts(600, stable));
+        findsHarm(rollout, Town.US, new RegionEvidence(9, usual.rollback(), usual.promote(), List.of(errors)),
+                "errors");
         assertThat(facts(postmortem(rollout))).singleElement().asString().contains(fact);
     }
 

@@ -46,7 +46,7 @@ public final class BenchPage {
     public List<Figures> tables() {
         return report.tables().stream().map(table -> new Figures(table.title(), table.figure(), table.columns(),
                 table.rows().stream().map(BenchPage::row).toList(),
-                table.figure().startsWith("share rolled back")
+                table.charted()
                         ? IntStream.range(0, table.columns().size()).mapToObj(column -> chart(table, column)).toList()
                         : List.of()))
                 .toList();

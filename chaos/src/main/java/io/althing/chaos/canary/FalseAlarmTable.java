@@ -52,7 +52,7 @@ final class FalseAlarmTable {
                 row("strict (CMH) bets, alpha 0.01", true, e[13], .0017, a[13], .0038, NONE, NONE, NONE, NONE),
                 row("p95 alone, alpha 0.05", true, NONE, NONE, NONE, NONE, l[10], .0015, NONE, NONE));
         return new FigureTable("Harmless canaries rolled back within 100 checks of 100 + 1,900 requests",
-                "share rolled back",
+                "share rolled back", true,
                 List.of("error rate 1 %", "accuracy 0.85", "latency, sigma 0.6", "latency, sigma 1"), rows);
     }
 

@@ -10,12 +10,14 @@ import java.util.List;
  *            what was simulated
  * @param figure
  *            what the figures are
+ * @param charted
+ *            whether they are shares that get a chart
  * @param columns
  *            names of the columns after the first
  * @param rows
  *            in the published order
  */
-record FigureTable(String title, String figure, List<String> columns, List<Row> rows) {
+record FigureTable(String title, String figure, boolean charted, List<String> columns, List<Row> rows) {
 
     /** A figure that was not measured, or not published. */
     static final double NONE = -1;
@@ -23,6 +25,10 @@ record FigureTable(String title, String figure, List<String> columns, List<Row> 
     FigureTable {
         columns = List.copyOf(columns);
         rows = List.copyOf(rows);
+    }
+
+    FigureTable(String title, String figure, List<String> columns, List<Row> rows) {
+        this(title, figure, false, columns, rows);
     }
 
     /**

@@ -1,9 +1,11 @@
 package io.althing.chaos.promise;
 
+import io.althing.registry.Cause;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
+import io.althing.registry.Sentences;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.command.Command;
@@ -85,8 +87,10 @@ final class AnsweredRollbackHolds implements Promise {
     /** A second person who names no version is told which one the first took back, and nothing about another. */
     private Command asAnswered(Refusal refusal) {
         if (refusal.command() instanceof Command.RollbackModel back && back.version().isEmpty()
-                && refusal.why() instanceof Rejection.NotNow no) {
-            VersionId told = new VersionId(no.detail().split(" ", 3)[1]);
+                && refusal.why() instanceof Rejection.NotNow no
+                && no.unmoved().map(Rejection.Unmoved::cause).orElse(no.why()) instanceof Cause.Refused said) {
+            // the facts of these refusals begin with the model and the version
+            var told = new VersionId(Sentences.of(said.facts().get(1)));
             if (failed.contains(Table.key(back.model(), told)) || allRegions.stream()
                     .anyMatch(region -> gone.containsKey(Table.key(back.model(), region, told)))) {
                 return new Command.RollbackModel(back.model(), Optional.of(told), back.to(), back.regions(),

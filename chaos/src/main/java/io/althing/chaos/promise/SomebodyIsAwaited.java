@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A rollout that has not ended goes on by itself, or waits for a deadline, for a region's report, or for a person and says by which command;
+ * A rollout that has not ended goes on by itself, or waits for a deadline, for a region's report, or for a person and says so;
  * its regions never wait for nothing but each other.
  */
 final class SomebodyIsAwaited implements Promise {
@@ -51,12 +51,12 @@ final class SomebodyIsAwaited implements Promise {
         return switch (rollout.state()) {
             case AWAITING_APPROVAL -> rollout.approvalDeadline()
                     .flatMap(due -> state.get(Table.DEADLINES, Deadline.ofApproval(rollout.id(), due).key()))
-                    .isPresent() && says(moment, rollout, "althing rollout approve");
+                    .isPresent() && says(moment, rollout, Wait.Approval.class);
             case ROLLING_BACK -> state.get(Table.DEADLINE_OF, Table.key(Deadline.Kind.CONFIRMATION, rollout.id()))
                     .isPresent();
             case ROLLED_BACK -> !watching || state
                     .get(Table.DEADLINE_OF, Table.key(Deadline.Kind.CONFIRMATION, rollout.id())).isPresent();
-            case PAUSED -> says(moment, rollout, "althing rollout resume") && (voting(state, rollout)
+            case PAUSED -> says(moment, rollout, Wait.NotRunning.class) && (voting(state, rollout)
                     || parts.stream().anyMatch(p -> p.phase() != RegionRollout.Phase.ROLLED_BACK));
             case RUNNING, MONITORING -> parts.stream().anyMatch(part -> moves(moment, rollout, part));
             case SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> true;
@@ -70,8 +70,8 @@ final class SomebodyIsAwaited implements Promise {
                 .isPresent();
     }
 
-    private static boolean says(Moment moment, Rollout rollout, String command) {
-        return waits(moment, rollout).stream().allMatch(wait -> wait.detail().contains(command));
+    private static boolean says(Moment moment, Rollout rollout, Class<? extends Wait> awaited) {
+        return waits(moment, rollout).stream().allMatch(awaited::isInstance);
     }
 
     private static List<Wait> waits(Moment moment, Rollout rollout) {
@@ -86,15 +86,14 @@ final class SomebodyIsAwaited implements Promise {
         if (wait.isEmpty() || TIMES.contains(wait.get().rule())) {
             return true;
         }
-        String words = wait.get().detail();
         return switch (wait.get().rule()) {
-            case "person" -> words.contains("althing rollout promote");
+            case Wait.PERSON -> true;
             case "open-rollback-vote" -> voting(moment.state(), rollout);
             case "too-many-rollouts" ->
                 Rollout.current(moment.state()).filter(other -> !other.equals(rollout) && other.state().active())
                         .anyMatch(other -> RolloutPolicies.parts(moment.state(), other).stream()
                                 .anyMatch(p -> p.step() >= 0));
-            default -> REPORTS.contains(wait.get().rule()) && words.contains(part.region().value());
+            default -> REPORTS.contains(wait.get().rule());
         };
     }
 }

@@ -191,9 +191,9 @@ final class Account {
         return new Seen(split(share).due(), labelled, bought, tried);
     }
 
-    /** The agent's status gives this reason for its verdict. Users who were turned away arrived all the same. */
-    void read(String reason) {
-        if (flooded && reason.contains("does not arrive as declared") && latest.asDeclared()) {
+    /** The agent calls its comparison invalid. Users who were turned away arrived all the same. */
+    void invalid(String reason) {
+        if (flooded && latest.asDeclared()) {
             breaches.report("who-is-turned-away-has-arrived", latest.name + ": " + latest.canary + " of "
                     + latest.users + " users were sent to the canary, and the agent says: " + reason);
         }

@@ -5,6 +5,7 @@ import io.althing.chaos.sim.part.SimPeople.Wish;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.Wait;
+import io.althing.registry.WaitSentences;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.Finding;
 import io.althing.registry.rules.gate.StepGates;
@@ -12,15 +13,12 @@ import io.althing.registry.values.RolloutId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Somebody who looks at a rollout now and then and types what {@code althing rollout show} names, knowing nothing else. So whatever waits for a person
  * without saying so waits for ever.
  */
 final class Operator {
-    private static final Pattern NAMED = Pattern.compile("althing rollout (promote|resume) ");
     private static final long APART = 3_000_000_000L;
 
     private final Town town;
@@ -58,9 +56,22 @@ final class Operator {
 
     /** What it waits for, in the words that people read. */
     String waits() {
+        return awaited().map(Wait::detail).orElse("");
+    }
+
+    private Optional<Wait> awaited() {
         return town.read(state -> StepGates.next(state, id, Town.region(),
-                state.get(Table.CLOCK, Table.ONLY).map(c -> c.agreedMillis()).orElse(0L))).map(Wait::detail)
-                .orElse("");
+                state.get(Table.CLOCK, Table.ONLY).map(c -> c.agreedMillis()).orElse(0L)));
+    }
+
+    /** The command that the wait's sentence names for going on. */
+    private Optional<Command> named(Wait wait) {
+        return switch (wait) {
+            case Wait.Person _,Wait.ClosedWindow _ -> Optional.of(new Command.PromoteRollout(id, "it looks well"));
+            case Wait.NotRunning stands when stands.state() == Rollout.State.PAUSED ->
+                Optional.of(new Command.ResumeWithoutEvidence(id, "it looks well"));
+            default -> Optional.empty();
+        };
     }
 
     private boolean drifted() {
@@ -70,10 +81,9 @@ final class Operator {
 
     private void look() {
         rollout().ifPresent(rollout -> {
-            String now = rollout.state() + ": " + waits();
-            boolean news = !now.replaceAll("[0-9]+ s more", "").equals(saw.replaceAll("[0-9]+ s more", ""));
-            if (news) {
-                story.add("%d s: %s".formatted(town.agenda().now() / 1_000_000_000, now));
+            String now = rollout.state() + ": " + awaited().map(WaitSentences::brief).orElse("");
+            if (!now.equals(saw)) {
+                story.add("%d s: %s: %s".formatted(town.agenda().now() / 1_000_000_000, rollout.state(), waits()));
             }
             saw = now;
             if (rollout.state() == Rollout.State.AWAITING_APPROVAL) {
@@ -83,16 +93,13 @@ final class Operator {
             } else if (rollout.state() == Rollout.State.PAUSED && drifted()) {
                 types(new Command.AbortRollout(id, "its answers are wrong"));
             } else if (!typing) {
-                Matcher named = NAMED.matcher(now);
-                if (named.find()) {
+                awaited().flatMap(this::named).ifPresent(command -> {
                     typing = true;
                     town.agenda().after(slowness, "command", () -> {
                         typing = false;
-                        types(named.group(1).equals("resume")
-                                ? new Command.ResumeWithoutEvidence(id, "it looks well")
-                                : new Command.PromoteRollout(id, "it looks well"));
+                        types(command);
                     });
-                }
+                });
             }
         });
     }

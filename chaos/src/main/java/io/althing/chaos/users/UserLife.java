@@ -1,5 +1,6 @@
 package io.althing.chaos.users;
 
+import io.althing.agent.plan.AnalysisState;
 import io.althing.agent.port.AgentStatus;
 import io.althing.chaos.sim.Library;
 import io.althing.chaos.sim.promise.Breach;
@@ -167,7 +168,6 @@ final class UserLife {
     private void watch(Operator operator) {
         agenda.after(SECOND, "watch", () -> {
             Optional<Rollout> rollout = operator.rollout();
-            rollout.ifPresent(r -> account.read(r.why()));
             asked = asked.or(() -> rollout.filter(r -> r.state() == Rollout.State.PAUSED).map(Rollout::why)
                     .filter(why -> !why.contains(LUNCH)));
             over = first().isPresent() || rollout.filter(r -> r.state().ended()).isPresent()
@@ -180,7 +180,9 @@ final class UserLife {
             Optional<CanaryShare> share = actual().flatMap(ActualWeights::canary);
             for (AgentStatus.Analysis analysis : town.agent().status().map(AgentStatus::analyses).orElse(List.of())) {
                 found = analysis.state().result() + ": " + analysis.state().words();
-                account.read(analysis.state().words());
+                if (analysis.state().result() == AnalysisState.AnalysisResult.INVALID) {
+                    account.invalid(analysis.state().words());
+                }
                 share.filter(now -> now.rollout().equals(analysis.state().rollout()))
                         .ifPresent(now -> evidence.compare(now, account.seen(now), analysis));
             }

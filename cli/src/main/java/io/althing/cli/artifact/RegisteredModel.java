@@ -16,7 +16,6 @@ import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.ModelSchema;
 import io.althing.serving.oip.TensorSpec;
 import io.althing.serving.onnx.ModelFile;
-import io.althing.serving.runtime.Loading;
 import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -182,9 +181,9 @@ public final class RegisteredModel {
                             asTold(seen.outputs(), told.outputs())));
             return new Schemas(declared.orElse(served), served);
         } catch (ModelLoadException e) {
-            if (examples.isPresent() && e.why().startsWith(Loading.UNFIT_EXAMPLES)) {
+            if (examples.isPresent() && e.ofExamples().isPresent()) {
                 throw new UserError(ExitCode.USAGE, examples.get() + " does not fit " + file + ": "
-                        + e.why().substring(Loading.UNFIT_EXAMPLES.length()), e);
+                        + e.ofExamples().get(), e);
             }
             throw new UserError(ExitCode.USAGE, "no region's gateway can serve " + file + ": " + e.why()
                     + ". If another server runs it, register it with --untried", e);

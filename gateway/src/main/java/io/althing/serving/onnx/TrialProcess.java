@@ -36,6 +36,7 @@ public final class TrialProcess {
     static final int NO_RUNTIME = 2;
     static final ModelMessage RUNS = new ModelMessage(3, new byte[0]);
     private static final int NOT_HERE = 4;
+    private static final int UNFIT_EXAMPLES = 5;
 
     /** What a JVM ends with under {@code -XX:+ExitOnOutOfMemoryError}, and after the signal by which Linux frees memory. */
     private static final List<Integer> SHORT_OF_MEMORY = List.of(3, 128 + 9);
@@ -110,6 +111,8 @@ public final class TrialProcess {
         return switch (last.word()) {
             case SERVABLE -> TensorBytes.schema(last.bytes());
             case REFUSED -> throw new ModelLoadException(wanted.model(), wanted.version(), last.text());
+            case UNFIT_EXAMPLES ->
+                throw ModelLoadException.unfitExamples(wanted.model(), wanted.version(), last.text(), null);
             case NOT_HERE -> throw new ModelFile.Untried(last.text(), null);
             default -> throw new ModelFile.Untried(
                     "ONNX Runtime is missing or does not load (" + last.text() + ")", null);
@@ -217,6 +220,7 @@ public final class TrialProcess {
             case null, default -> Optional.empty();
         };
         return onlyHere.map(why -> ModelMessage.text(NOT_HERE, why))
+                .or(() -> e.ofExamples().map(why -> ModelMessage.text(UNFIT_EXAMPLES, why)))
                 .orElseGet(() -> ModelMessage.text(REFUSED, e.why()));
     }
 

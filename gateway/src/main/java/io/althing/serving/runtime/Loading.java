@@ -12,9 +12,6 @@ public final class Loading {
     /** How long a version may take for an answer unless the configuration says otherwise. */
     public static final Duration USUAL_DEADLINE = Duration.ofSeconds(10);
 
-    /** Begins the reason where the examples are at fault, not the model. */
-    public static final String UNFIT_EXAMPLES = "its examples cannot be compared: ";
-
     private Loading() {}
 
     /** Loads a version, compares it with what was declared and with the examples, if there are any, and asks it until it is warm. */
@@ -66,12 +63,12 @@ public final class Loading {
                         + faults.misread().map(why -> ". A likely cause: " + why).orElse("") + faults.unseen());
             }
         } catch (IllegalArgumentException e) {
-            throw new ModelLoadException(wanted.model(), wanted.version(), UNFIT_EXAMPLES + e.getMessage(), e);
+            throw ModelLoadException.unfitExamples(wanted.model(), wanted.version(), String.valueOf(e.getMessage()), e);
         } catch (InferenceException e) {
             if (e.fault() != InferenceException.Fault.REQUEST) {
                 throw e;
             }
-            throw new ModelLoadException(wanted.model(), wanted.version(), UNFIT_EXAMPLES + e.getMessage(), e);
+            throw ModelLoadException.unfitExamples(wanted.model(), wanted.version(), String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw ModelLoadException.forNow(wanted.model(), wanted.version(), "its examples cannot be read: " + e, e);
         }

@@ -3,6 +3,7 @@ package io.althing.serving.runtime;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
 import io.althing.serving.oip.InferenceException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A version could not be made ready to serve. The message names it, says why, and what to do. */
@@ -10,7 +11,7 @@ public final class ModelLoadException extends Exception {
     private static final long serialVersionUID = 1L;
 
     private enum Outlook {
-        LASTING, PASSING, LOADING
+        LASTING, UNFIT_EXAMPLES, PASSING, LOADING
     }
 
     private final String why;
@@ -28,9 +29,16 @@ public final class ModelLoadException extends Exception {
 
     private ModelLoadException(ModelName model, VersionId version, String why, Outlook outlook,
             @Nullable Throwable cause) {
-        super("version '" + version + "' of model '" + model + "' cannot be served: " + why, cause);
+        super("version '" + version + "' of model '" + model + "' cannot be served: " + told(why, outlook),
+                cause);
         this.why = why;
         this.outlook = outlook;
+    }
+
+    /** The examples are at fault, not the model. */
+    public static ModelLoadException unfitExamples(ModelName model, VersionId version, String why,
+            @Nullable Throwable cause) {
+        return new ModelLoadException(model, version, why, Outlook.UNFIT_EXAMPLES, cause);
     }
 
     /** A failure that may pass by itself, as where a server does not answer or the machine is busy. */
@@ -64,7 +72,12 @@ public final class ModelLoadException extends Exception {
 
     /** Whether the same version fails again whenever it is tried. */
     public boolean lasting() {
-        return outlook == Outlook.LASTING;
+        return outlook == Outlook.LASTING || outlook == Outlook.UNFIT_EXAMPLES;
+    }
+
+    /** What is wrong with the examples, if they are at fault and not the model. */
+    public Optional<String> ofExamples() {
+        return Optional.of(why).filter(_ -> outlook == Outlook.UNFIT_EXAMPLES);
     }
 
     /** Whether nothing is wrong but that the version is not loaded yet. */
@@ -74,6 +87,10 @@ public final class ModelLoadException extends Exception {
 
     /** The reason alone, a clause without a full stop, remedy included; the same for the same cause. */
     public String why() {
-        return why;
+        return told(why, outlook);
+    }
+
+    private static String told(String why, Outlook outlook) {
+        return (outlook == Outlook.UNFIT_EXAMPLES ? "its examples cannot be compared: " : "") + why;
     }
 }

@@ -1,7 +1,6 @@
 package io.althing.registry;
 
 import static io.althing.registry.Town.AP;
-import static io.althing.registry.Town.APPROVER;
 import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.EU;
 import static io.althing.registry.Town.OPERATOR;
@@ -30,16 +29,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** v1 has served well, and v2, which has replaced it, turns out bad. */
-class WellServedStoryTest {
+/** v2 has replaced v1, which served well. Then a canary is slower than v2. */
+class SlowerVersionTest {
     private static final MetricRule LATENCY = new MetricRule("latency_p95", MetricRule.Kind.QUANTILE,
             Optional.of(new BigDecimal("0.95")), MetricRule.Bad.INCREASE,
             Optional.of(new Boundary.Ratio(new BigDecimal("1.2"))), Optional.empty(), Optional.empty(), BigDecimal.ONE,
             Optional.empty(), MetricRule.Mode.MINOR);
 
-    private Town town = Town.serving(WellServedStoryTest::timed, g -> g);
+    private Town town = Town.serving(SlowerVersionTest::timed, g -> g);
 
     @BeforeEach
     void v2_has_all_users() {
@@ -47,43 +45,9 @@ class WellServedStoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void an_aborted_rollout_of_it_leaves_it_the_rollback_target(int stage) {
-        RolloutId id = town.rollout(V1);
-        if (stage == 1) {
-            town.advance(id, AP);
-        } else if (stage == 2) {
-            town.promote(id, AP);
-        }
-        town.does(OPERATOR, new Command.AbortRollout(id, "too slow"));
-        town.confirmAll();
-        returnsEverywhereTo(V1);
-    }
-
-    @Test
-    void a_rejected_one_does_not_send_the_regions_further_back() {
-        town.live(V3);
-        RolloutId id = town.requests(V2);
-        town.doesAt(APPROVER, town.rollout(id).revision(),
-                new Command.ApproveRollout(id, Command.ApprovalMeaning.REJECT, "not now"));
-        town.does(OPERATOR, town.rollback(Optional.of(V3)));
-        assertThat(stable()).containsOnly(V2);
-    }
-
-    @Test
-    void an_abort_still_takes_back_what_its_own_rollout_has_earned() {
-        RolloutId id = town.rollout(V3);
-        town.promote(id, AP);
-        town.does(OPERATOR, new Command.AbortRollout(id, "wrong"));
-        town.confirmAll();
-        assertThat(town.refused(OPERATOR, to(V3)).detail()).contains("althing rollout start digits v3 --urgent");
-        returnsEverywhereTo(V1);
-    }
-
-    @ParameterizedTest
     @EnumSource(GlobalPolicy.AbortScope.class)
     void a_lost_comparison_of_speed_ends_its_rollout_and_nothing_else(GlobalPolicy.AbortScope scope) {
-        town = Town.serving(WellServedStoryTest::timed,
+        town = Town.serving(SlowerVersionTest::timed,
                 g -> Papers.voting(g, scope, GlobalPolicy.OnSilence.ABSTAIN, Optional.empty()));
         town.live(V2);
         RolloutId id = fails(V1, 0, 20);
@@ -110,8 +74,8 @@ class WellServedStoryTest {
         assertThat(town.stored(V1).quarantine()).isPresent();
         town.does(OPERATOR, new Command.LiftQuarantine(DIGITS, V1, "the labels were wrong"));
         town.confirmAll();
-        assertThat(town.refused(OPERATOR, town.rollback(Optional.of(V2), AP)).detail())
-                .contains("althing rollback digits v2 --regions ap-south --to v1 --reason TEXT");
+        assertThat(Causes.advisedRollbacks(town.refused(OPERATOR, town.rollback(Optional.of(V2), AP)).why()))
+                .containsExactly("v2 ap-south v1");
         town.does(OPERATOR, to(V1));
         assertThat(stable()).containsOnly(V1);
     }
@@ -120,22 +84,6 @@ class WellServedStoryTest {
     void a_version_that_has_never_served_is_quarantined_for_its_speed() {
         fails(V3, 0, 20);
         assertThat(town.stored(V3).quarantine()).isPresent();
-    }
-
-    @Test
-    void a_person_may_choose_a_version_that_has_served_well_in_another_region_only() {
-        town.promote(town.rollout(V3, US), US);
-        town.does(OPERATOR, to(V3));
-        assertThat(stable()).containsOnly(V3);
-    }
-
-    @Test
-    void or_one_that_served_well_before_a_stop() {
-        town.does(OPERATOR, new Command.StopServing(DIGITS, List.of(), "a break"));
-        town.confirmAll();
-        town.live(V2);
-        town.does(OPERATOR, to(V1));
-        assertThat(stable()).containsOnly(V1);
     }
 
     private void returnsEverywhereTo(VersionId version) {
