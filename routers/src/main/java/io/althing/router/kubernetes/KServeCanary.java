@@ -97,6 +97,10 @@ final class KServeCanary implements Placement, Route {
     /** Without traffic KServe would give it no pod. */
     private static ObjectNode entry(JsonNode predictor, int percent) {
         ObjectNode copy = ((ObjectNode) predictor).deepCopy().remove(SCALING);
+        if (copy.path("model") instanceof ObjectNode model) {
+            // KServe's definition requires the field of a canary only; empty means the predictor's
+            model.putIfAbsent("name", model.stringNode(""));
+        }
         return copy.objectNode().put("trafficPercent", percent).set("predictor",
                 percent == 0 ? copy.put("minReplicas", 1) : copy);
     }

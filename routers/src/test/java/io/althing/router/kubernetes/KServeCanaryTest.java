@@ -54,6 +54,7 @@ class KServeCanaryTest extends TrafficRouterContract {
 
         assertThat(canaries()).containsExactly("v-v1 0 %, pods 1", "v-v3 0 %, pods 1");
         assertThat(spec().path("canary").toString()).doesNotContain("maxReplicas");
+        assertThat(spec().at("/canary/0/predictor/model").has("name")).isTrue();
         assertThat(spec().at("/predictor/model/storageUri").asString()).isEqualTo("s3://v2");
         assertThat(spec().at("/predictor/maxReplicas").asInt()).isEqualTo(9);
     }
