@@ -5,6 +5,7 @@ import io.althing.agent.plan.LocalState;
 import io.althing.agent.plan.RollCallPlan;
 import io.althing.agent.plan.Team;
 import io.althing.agent.port.AgentStatus;
+import io.althing.agent.port.OtherGateways;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.region.RegionAgents;
 import io.althing.registry.rules.RegionView;
@@ -23,6 +24,7 @@ final class Lease {
 
     private final Optional<String> name;
     private final String journal;
+    private final OtherGateways gateways;
     private final Map<RolloutId, String> rolledBackBy = new HashMap<>();
     private Optional<Team> team = Optional.empty();
     /** The role when the quorum last answered. */
@@ -31,9 +33,10 @@ final class Lease {
     private long since;
     private long heard;
 
-    Lease(Optional<String> name, String journal) {
+    Lease(Optional<String> name, String journal, OtherGateways gateways) {
         this.name = name;
         this.journal = journal;
+        this.gateways = gateways;
     }
 
     /** Time in which this agent slept or had no quorum counts against no other. */
@@ -58,10 +61,16 @@ final class Lease {
             });
         }
         team = Optional.of(seen);
+        Map<String, String> addresses = new HashMap<>();
+        seen.others().map(RegionAgents.Member::report)
+                .forEach(other -> other.address().ifPresent(address -> addresses.put(other.journal(), address)));
+        gateways.follow(addresses);
     }
 
     LocalState.RollCall rollCall() {
-        return new LocalState.RollCall(name, journal, Duration.ofNanos(heard - since), rolledBackBy);
+        return new LocalState.RollCall(name, journal, Duration.ofNanos(heard - since), rolledBackBy,
+                gateways.address(), team.flatMap(seen -> seen.agents().leader())
+                        .map(leader -> gateways.weights(leader.report().journal())).orElse(Map.of()));
     }
 
     boolean named() {
@@ -72,7 +81,20 @@ final class Lease {
         return team.flatMap(Team::term);
     }
 
-    /** How many analyses share the policy's error probabilities. A named agent expects another. */
+    /** How many analyses of different users share the policy's error probabilities. Agents that hear each other have the same users. */
+    int samples() {
+        return 1 + (int) unheard().count();
+    }
+
+    /** A sentence for each agent with a lease whose users do not count here. */
+    private Stream<String> unheard() {
+        return team.stream().flatMap(Team::others).filter(other -> !other.silent()).map(RegionAgents.Member::report)
+                .flatMap(other -> gateways.unheard(other.journal()).stream()
+                        .map(why -> "the users and labels of agent " + other.name() + " do not count here (" + why
+                                + "); if it runs, let this agent reach its gateway's port, or set its `gateway.advertise`"));
+    }
+
+    /** How many probations share their error probability: each gateway has its own. A named agent expects another. */
     int agents() {
         return named() ? Math.max(2, team.map(seen -> seen.agents().members().size()).orElse(0)) : 1;
     }
@@ -90,7 +112,8 @@ final class Lease {
         Optional<String> namesake = team.filter(Team::hasNamesake).flatMap(Team::name)
                 .map(given -> "another agent is named "
                         + given + ", too: if one of them falls silent, nobody is told. Give each its own `name`");
-        return Stream.concat(namesake.stream(), trouble(policy).stream());
+        return Stream.of(namesake.stream(), trouble(policy).stream(),
+                unheard().filter(_ -> gateways.address().isPresent())).flatMap(sentences -> sentences);
     }
 
     private Optional<String> trouble(Optional<PolicyFile.Result.ForRegion> policy) {

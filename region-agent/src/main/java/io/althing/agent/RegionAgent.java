@@ -86,7 +86,7 @@ public final class RegionAgent implements AutoCloseable {
                         parts.background()));
         this.watchedAt = parts.clock().now().nanos();
         settings.name().ifPresent(name -> parts.journal().fill(1, "the registry knows the agent by this journal"));
-        this.lease = new Lease(settings.name(), parts.journal().id());
+        this.lease = new Lease(settings.name(), parts.journal().id(), settings.others());
         this.executor = new ActionExecutor(settings.region(), parts,
                 new ActionExecutor.Dependencies(inbox, session, analyses, recovering, retries, lease, policy));
     }
@@ -209,7 +209,7 @@ public final class RegionAgent implements AutoCloseable {
         }
         lease.watch(view.get(), session.contact(), now);
         skipReported(view.get());
-        analyses.shareWith(lease.agents());
+        analyses.shareWith(lease.samples());
         learnTraffic(view.get(), now);
         retries.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
         dropUnregistered(view.get(), now);

@@ -19,7 +19,6 @@ final class Counting implements TrafficObserver.ArmObserver {
     final ArmKey key;
     final Cohorts cohorts = new Cohorts();
     final Visitors visitors = new Visitors();
-    private final RequestRate rate;
     private final Telemetry telemetry;
     private final ArrivalOrder order;
     private final Retries retries = new Retries();
@@ -27,7 +26,6 @@ final class Counting implements TrafficObserver.ArmObserver {
     Counting(Telemetry telemetry, ArmKey key) {
         this.telemetry = telemetry;
         this.key = key;
-        this.rate = telemetry.rate(key.model());
         this.order = new ArrivalOrder(telemetry::now);
     }
 
@@ -98,7 +96,6 @@ final class Counting implements TrafficObserver.ArmObserver {
     }
 
     private void placed(RequestOutcome request, ArmCounters counters) {
-        rate.count();
         telemetry.watchOf(key.model()).ifPresent(watch -> watch.answered(key, request));
         boolean named = key.rollout().isPresent() && !request.unit().equals(request.requestId());
         boolean belated = belated(request);

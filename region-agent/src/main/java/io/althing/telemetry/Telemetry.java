@@ -10,12 +10,14 @@ import io.althing.serving.gateway.FeedbackSink;
 import io.althing.serving.gateway.TrafficObserver;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.ArmKey;
+import io.althing.serving.route.TrafficSplit;
 import io.althing.telemetry.count.ArmWindow;
 import io.althing.telemetry.count.ArmWindows;
 import io.althing.telemetry.count.Visits;
 import io.althing.telemetry.feedback.AwaitedRequests;
 import io.althing.telemetry.feedback.EarlyFeedback;
 import io.althing.telemetry.feedback.FeedbackJoin;
+import io.althing.telemetry.feedback.JoinedRequest;
 import io.althing.telemetry.feedback.JudgedRequests;
 import io.althing.telemetry.feedback.Snapshot;
 import java.util.List;
@@ -90,7 +92,22 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
 
     @Override
     public ArmObserver arm(ArmKey key) {
-        return key.arm().isEmpty() ? request -> {} : arms.computeIfAbsent(key, own -> new Counting(this, own));
+        return key.arm().isEmpty() ? request -> {} : pace(key).and(evidence(key));
+    }
+
+    /** The part of {@link #arm} that counts for analyses, whichever gateway had the request. */
+    public ArmObserver evidence(ArmKey key) {
+        return arms.computeIfAbsent(key, own -> new Counting(this, own));
+    }
+
+    /** The part of {@link #arm} that counts for {@link #requestsPerSecond}. */
+    public ArmObserver pace(ArmKey key) {
+        RequestRate rate = rate(key.model());
+        return request -> {
+            if (request.cause() == TrafficSplit.Cause.BUCKET) {
+                rate.count();
+            }
+        };
     }
 
     @Override
@@ -146,6 +163,13 @@ public final class Telemetry implements TrafficObserver, FeedbackSink {
     public Optional<Long> askedAt(ModelName model, Key key) {
         return Optional.ofNullable(early.get(model)).filter(open -> open.awaits(key)).map(open -> now())
                 .or(() -> Optional.ofNullable(joins.get(model)).flatMap(join -> join.askedAt(key)));
+    }
+
+    /** The id of the request that the key names now; empty if none is remembered, or an earlier one has that id too. */
+    public Optional<String> requestId(ModelName model, Key key) {
+        return Optional.ofNullable(early.get(model)).flatMap(open -> open.requestId(key))
+                .or(() -> Optional.ofNullable(joins.get(model)).flatMap(join -> join.find(key))
+                        .flatMap(JoinedRequest::ownId));
     }
 
     Fate take(Feedback feedback) {

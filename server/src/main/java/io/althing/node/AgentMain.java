@@ -141,14 +141,15 @@ public final class AgentMain implements AutoCloseable {
         Vertx vertx = EventLoops.start();
         closeStack.push(() -> vertx.close().toCompletionStage().toCompletableFuture().get(PATIENCE.toMillis(),
                 TimeUnit.MILLISECONDS));
+        var pool = closeStack.push(new AgentPool(config, telemetry, watches, signer, vertx));
         var runners = closeStack.push(new Runners(data.resolve("servers")));
-        TrafficObserver observer = watches.and(telemetry).and(new TrafficMeters(meters));
+        TrafficObserver observer = pool.observer().and(new TrafficMeters(meters));
         var gateway = closeStack.push(new Gateway(
                 gateway(config, revoked),
                 new GatewayParts(vertx,
                         runners.runtime(new Backend.Onnx(ModelProcesses.USUAL_MEMORY, config.gateway().timeout())),
                         FileFenceStore.open(data.resolve("fences")),
-                        observer, telemetry, GatewayParts.Chance.system(),
+                        observer, pool.feedback(), GatewayParts.Chance.system(),
                         Optional.of(meters::scrape))));
 
         var nodes = closeStack.push(new KnownNodes(
@@ -173,7 +174,8 @@ public final class AgentMain implements AutoCloseable {
         var watch = closeStack.push(new BackendWatch(config, changed -> backends.replace(entries.of(changed))));
         var host = new HostByModel(backends, new GatewayHost(gateway, cache), link, watch::fault);
         var agent = closeStack.push(new RegionAgent(
-                AgentSettings.of(region, config.policy(), data.resolve("analyses")).named(config.name()),
+                AgentSettings.of(region, config.policy(), data.resolve("analyses")).named(config.name())
+                        .beside(pool.others()),
                 new AgentParts(link, new RouterByModel(backends, gateway), host, new ObservationsByModel(backends),
                         journal, signer, json,
                         AgentClock.system(),
@@ -192,6 +194,7 @@ public final class AgentMain implements AutoCloseable {
         gateway.speak(new GrpcProtocol());
         gateway.speak(new OpenAiProtocol());
         gateway.speak(new PredictProtocol());
+        pool.serve(gateway, journal.id());
         agent.start();
         gateway.start();
         file.ifPresent(written -> watch.start(written, host::follow));

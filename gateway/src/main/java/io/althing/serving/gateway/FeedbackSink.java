@@ -5,6 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Takes labels: what the right answer to an earlier request was. Safe for use by several threads; must not block. */
 public interface FeedbackSink {
@@ -68,6 +70,11 @@ public interface FeedbackSink {
     /** When the model got the request that the key names, in nanoseconds of a monotonic clock; empty if none is remembered. */
     default Optional<Long> askedAt(ModelName model, Key key) {
         return Optional.empty();
+    }
+
+    /** Ends once it knows the requests that were answered until now, also by other gateways, or has given up on them. */
+    default CompletionStage<Void> current() {
+        return CompletableFuture.completedStage(null);
     }
 
     /** Knows no request. */

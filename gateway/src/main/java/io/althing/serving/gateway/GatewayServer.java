@@ -280,7 +280,9 @@ final class GatewayServer extends VerticleBase implements Relay {
 
     private void operation(HttpServerRequest request, String path) {
         switch (path) {
-            case "/feedback", "/v1/feedback" -> whenPost(request, (body, lease) -> feedback.answer(request, body));
+            case "/feedback", "/v1/feedback" -> whenPost(request,
+                    (body, lease) -> Future.fromCompletionStage(shared.parts.feedback().current(), now())
+                            .onSuccess(_ -> feedback.answer(request, body)));
             case "/v1/telemetry" -> whenPost(request, (body, lease) -> shared.telemetry.answer(request, body));
             case "/metrics" -> Reply.whenGet(request, () -> metrics(request));
             default -> page(request, path);

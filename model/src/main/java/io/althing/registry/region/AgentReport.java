@@ -1,5 +1,6 @@
 package io.althing.registry.region;
 
+import io.althing.registry.values.AddedLater;
 import io.althing.registry.values.MaxSize;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.RolloutId;
@@ -16,10 +17,12 @@ import java.util.Optional;
  * @param doubts the rollouts that must pass no step by its analyses
  * @param rolledBack the rollouts whose canary it rolled back while the target still has it
  * @param unused whether it analyses canaries and no user has come
+ * @param address the base at which the others read what its gateway observes
  */
 public record AgentReport(@MaxSize(64) String name, @MaxSize(64) String journal, Optional<Sha256> policy,
         @MaxSize(MOST) List<Target> serves,
-        @MaxSize(MOST) List<RolloutId> doubts, @MaxSize(MOST) List<RolloutId> rolledBack, boolean unused) {
+        @MaxSize(MOST) List<RolloutId> doubts, @MaxSize(MOST) List<RolloutId> rolledBack, boolean unused,
+        @AddedLater @MaxSize(256) Optional<String> address) {
     /** The longest that each list may be. */
     public static final int MOST = 200;
 
@@ -27,6 +30,12 @@ public record AgentReport(@MaxSize(64) String name, @MaxSize(64) String journal,
         serves = List.copyOf(serves);
         doubts = List.copyOf(doubts);
         rolledBack = List.copyOf(rolledBack);
+    }
+
+    /** Of an agent that names no address. */
+    public AgentReport(String name, String journal, Optional<Sha256> policy, List<Target> serves,
+            List<RolloutId> doubts, List<RolloutId> rolledBack, boolean unused) {
+        this(name, journal, policy, serves, doubts, rolledBack, unused, Optional.empty());
     }
 
     /** A model's target, by its log index. */

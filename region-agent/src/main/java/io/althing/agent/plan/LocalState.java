@@ -110,10 +110,19 @@ public record LocalState(Region region, Optional<PolicyFile.Result.ForRegion> po
      * @param name this agent's, and {@code journal} the id of its journal
      * @param age for how long the quorum has shown it as the newest
      * @param rolledBackBy the other agent that rolled a canary back, even if it has been replaced or forgotten since
+     * @param address at which the others read this agent's gateway
+     * @param led the weights of the canaries at the leader's gateway, if that is another one and answers
      */
-    public record RollCall(Optional<String> name, String journal, Duration age, Map<RolloutId, String> rolledBackBy) {
+    public record RollCall(Optional<String> name, String journal, Duration age, Map<RolloutId, String> rolledBackBy,
+            Optional<String> address, Map<RolloutId, Integer> led) {
         public RollCall {
             rolledBackBy = Map.copyOf(rolledBackBy);
+            led = Map.copyOf(led);
+        }
+
+        /** Of an agent that reads no other gateway. */
+        public RollCall(Optional<String> name, String journal, Duration age, Map<RolloutId, String> rolledBackBy) {
+            this(name, journal, age, rolledBackBy, Optional.empty(), Map.of());
         }
     }
 

@@ -115,7 +115,8 @@ public final class RollCallPlan {
                         .toList(),
                 running.stream().filter(id -> local.wentBack(id) && !local.wentBackForLittle(id))
                         .limit(AgentReport.MOST).toList(),
-                !analyses.isEmpty() && analyses.stream().allMatch(state -> unusedInStep(now, state)));
+                !analyses.isEmpty() && analyses.stream().allMatch(state -> unusedInStep(now, state)),
+                local.rollCall().address());
     }
 
     /** After the steps, doubts keep the leader from voting for the version, but only a version that does not answer keeps it from ending a monitoring. */

@@ -92,8 +92,11 @@ public final class TargetPlan {
                 .findFirst().orElse(share.weightBasisPoints());
     }
 
+    /** A standby follows the leader, so that a user gets the same version at every gateway. */
     private static int better(AgentPlan.Situation now, CanaryShare share) {
-        return Optional.ofNullable(now.local().analyses().get(share.rollout())).map(AnalysisState::chosen).orElse(HALF);
+        return Optional.ofNullable(now.local().rollCall().led().get(share.rollout()))
+                .or(() -> Optional.ofNullable(now.local().analyses().get(share.rollout())).map(AnalysisState::chosen))
+                .orElse(HALF);
     }
 
     /** A rollout that is held gets no more than it has, nor does one whose analysis would let no step pass or has had no check since a restart. */

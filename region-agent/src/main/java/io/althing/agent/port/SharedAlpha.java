@@ -7,7 +7,7 @@ import io.althing.registry.evidence.LogWealth;
 import java.math.BigDecimal;
 
 /**
- * Keeps a region's error probabilities where several agents analyse a canary: each tests at its share of alpha (Bonferroni) and reports its share of
+ * Keeps a region's error probabilities where agents judge a version by different users: each tests at its share of alpha (Bonferroni) and reports its share of
  * the evidence of harm. That is at most the mean of all agents' e-values, and so an e-value whichever agent reports, however their users overlap.
  */
 public record SharedAlpha(int agents) {

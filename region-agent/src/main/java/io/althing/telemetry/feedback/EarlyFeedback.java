@@ -51,6 +51,10 @@ public final class EarlyFeedback {
         return latest.containsKey(key);
     }
 
+    public synchronized Optional<String> requestId(FeedbackSink.Key key) {
+        return Optional.ofNullable(latest.get(key)).map(own -> own.request.requestId());
+    }
+
     /** Keeps feedback that names such a request, and says what will become of it; empty for any other. */
     public Optional<Fate> keep(Feedback feedback) {
         return any ? keepOfOpen(feedback) : Optional.empty();

@@ -76,6 +76,11 @@ public final class JoinedRequest {
                 prediction.answered());
     }
 
+    /** Its id, unless it was renamed. */
+    public Optional<String> ownId() {
+        return Optional.of(prediction.requestId()).filter(id -> id.indexOf('\n') < 0);
+    }
+
     /** Visits its name, and the id that it had before it was renamed. */
     void forEachName(Consumer<String> visitor) {
         prediction.name().ifPresent(visitor);

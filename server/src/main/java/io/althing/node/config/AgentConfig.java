@@ -5,7 +5,9 @@ import io.althing.registry.values.Region;
 import io.althing.serving.gateway.GatewaySettings;
 import io.althing.telemetry.prometheus.PrometheusSource;
 import io.althing.telemetry.prometheus.Query;
+import java.net.InetAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
  * @param command starts a server for each version, which {@code upstream} then asks; see {@link BackendConfig}
  * @param modelMemory how many MiB of memory the process of a model's version may use; 4096 by default
  * @param prometheus where requests, errors and latencies are asked for, in place of the agent's own counts
- * @param name of this agent, where its region has several
+ * @param name of this agent, where its region has several; {@code $hostname} stands for the machine's
  * @param upstreamRequests how many requests {@code upstream} gets at a time for each version, 1 to 64; 64 by default
  * @param otherNodes bases of the APIs to use while {@code api} fails; by default those that the own node names
  * @param backends the first that selects a model says how it is served; the fields above are for all other models
@@ -42,10 +44,13 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         Optional<Prometheus> prometheus, Optional<Path> authorities, Optional<List<String>> command,
         Optional<Integer> modelMemory, Optional<String> name, Optional<Integer> upstreamRequests,
         Optional<List<URI>> otherNodes, Optional<List<BackendConfig>> backends) {
+    private static final String HOSTNAME = "$hostname";
+
     /** @throws IllegalArgumentException if a name or an address is none, two listeners have one address, or a model could not live in its memory */
     public AgentConfig {
         var _ = new Region(region);
-        if (name.filter(given -> !given.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}")).isPresent()) {
+        if (name.filter(given -> !given.equals(HOSTNAME) && !given.matches("[A-Za-z0-9][A-Za-z0-9._-]{0,63}"))
+                .isPresent()) {
             throw new IllegalArgumentException(
                     "name must be a letter or digit, then up to 63 letters, digits, dots, dashes or underscores, such"
                             + " as the host's name, not '" + name.get() + "'");
@@ -110,10 +115,11 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
      * @param certificate of this port, PEM, with any intermediate ones; plain HTTP without it
      * @param key of the certificate, PEM
      * @param timeoutSeconds how long a request may take, 1 to 60; 10 by default
+     * @param advertise the base at which the region's other agents reach this port; by default an address of this machine
      */
     public record Gateway(String host, int port,
             Optional<Path> proxy, Optional<Boolean> trustCallers, Optional<Path> certificate, Optional<Path> key,
-            Optional<Integer> timeoutSeconds) {
+            Optional<Integer> timeoutSeconds, Optional<URI> advertise) {
         /** @throws IllegalArgumentException if the host or the port is none, two exclude each other, one lacks the other, or the time is out of range */
         public Gateway {
             ConfigFile.requireHost(host);
@@ -123,6 +129,13 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 throw new IllegalArgumentException("proxy and trustCallers exclude each other");
             }
             requireTimeout(timeoutSeconds);
+            advertise.ifPresent(base -> ConfigFile.requireAddress("advertise", base));
+        }
+
+        /** One that is reached where it listens. */
+        public Gateway(String host, int port, Optional<Path> proxy, Optional<Boolean> trustCallers,
+                Optional<Path> certificate, Optional<Path> key, Optional<Integer> timeoutSeconds) {
+            this(host, port, proxy, trustCallers, certificate, key, timeoutSeconds, Optional.empty());
         }
 
         /** Where it listens. */
@@ -138,7 +151,7 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
         private Gateway beside(Path file) {
             return new Gateway(host, port, proxy.map(file::resolveSibling), trustCallers,
                     certificate.map(file::resolveSibling), key.map(file::resolveSibling),
-                    timeoutSeconds);
+                    timeoutSeconds, advertise);
         }
     }
 
@@ -264,8 +277,21 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
                 config.gateway.beside(here), config.operations.map(own -> own.beside(here)),
                 config.upstream, config.router, config.prometheus.map(own -> own.beside(here)),
                 config.authorities.map(here::resolveSibling),
-                config.command, config.modelMemory, config.name, config.upstreamRequests, config.otherNodes,
+                config.command, config.modelMemory, name(file, config.name), config.upstreamRequests, config.otherNodes,
                 config.backends.map(all -> all.stream().map(entry -> entry.beside(here)).toList()));
+    }
+
+    private static Optional<String> name(Path file, Optional<String> written) throws ConfigException {
+        if (!written.equals(Optional.of(HOSTNAME))) {
+            return written;
+        }
+        try {
+            String host = System.getenv("HOSTNAME");
+            return Optional.of((host == null ? InetAddress.getLocalHost().getHostName() : host).split("\\.", 2)[0]);
+        } catch (UnknownHostException e) {
+            throw new ConfigException(file + ": name is " + HOSTNAME + ", and this machine's name is unknown ("
+                    + e.getMessage() + "); set the variable HOSTNAME, or write the name", e);
+        }
     }
 
     /** As {@link #read}, with relative paths as they are. */

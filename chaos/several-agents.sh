@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Does a leading agent that is stopped past its lease raise a weight? Does killing it cost a request or a verdict?
-# One node and two agents on loopback, about two minutes. Needs curl and jq.
-# Usage: chaos/two-agents.sh [FIRST_PORT]     six ports in a row, from 7760 by default
+# Are three gateways behind a round-robin balancer one gateway? Does a leader that is stopped past its lease raise a weight?
+# Does killing it cost a request or a verdict? One node and three agents on loopback, about two minutes. Needs curl and jq.
+# Usage: chaos/several-agents.sh [FIRST_PORT]     eight ports in a row, from 7760 by default
 set -euo pipefail
 home=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
 port=${1:-7760}
 dir=$(mktemp -d)
 machine=$dir/town/machines/eu-1
-declare -A gateway=([a]=$((port + 2)) [b]=$((port + 4))) agent users
+declare -A gateway=([a]=$((port + 2)) [b]=$((port + 4)) [c]=$((port + 6))) agent
 export ALTHING_TARGET=$dir/town/endpoints.json
 
 finish() {
@@ -23,7 +23,7 @@ trap 'exit 1' INT TERM
 althing() { "$home/althing" "$@"; }
 holds() { "${@:2}" >/dev/null || { echo "not true: $1" >&2; exit 1; }; printf '%4d s  %s\n' $SECONDS "$1"; }
 soon() {
-  local end=$((SECONDS + 90))
+  local end=$((SECONDS + 300))
   until "$@" 2>/dev/null; do ((SECONDS < end)) || return 1; sleep 0.5; done
 }
 # The node's certificate names the node, not this address.
@@ -37,25 +37,29 @@ ask() {
   curl -s -m 20 "http://127.0.0.1:${gateway[$1]}/v2/models/iris/infer" -H 'Content-Type: application/json' "${@:3}" \
     -d "{\"id\": \"$2\", \"inputs\": [{\"name\": \"X\", \"datatype\": \"FP32\", \"shape\": [1, 4], \"data\": [0, 0, 0, 0]}]}"
 }
-# Users whose labels say that v3 is wrong, once the file `harm` exists.
-come() {
-  local me=$BASHPID n=0 code version label
-  while sleep 0.2; do
-    n=$((n + 1))
-    read -r code version < <(ask "$1" "$me-$n" -o /dev/null -w '%{http_code} %header{althing-version}\n')
-    echo "$code $version" >>"$dir/answers"
-    label=$right
-    if [[ $version == v3 && -e $dir/harm ]]; then label=$((right + 1)); fi
-    operations "$1" v1/feedback -o /dev/null -d "{\"model\": \"iris\", \"requestId\": \"$me-$n\", \"label\": $label}" 2>/dev/null || true
-  done
+balance() { echo "$*" >"$dir/next" && mv "$dir/next" "$dir/balancer"; }
+# The Nth request, of a user, goes to the next gateway in turn, and its label to the one after. v3 is wrong once the file `harm` exists.
+visit() {
+  local turn code version label=$right
+  read -ra turn <"$dir/balancer"
+  read -r code version < <(ask "${turn[$1 % ${#turn[@]}]}" "request-$1" -H "x-althing-unit: $2" -H "x-althing-proxy: $(<"$machine/proxy.token")" \
+    -o /dev/null -w '%{http_code} %header{althing-version}\n')
+  if [[ $version == v3 && -e $dir/harm ]]; then label=$((right + 1)); fi
+  echo "$code $(operations "${turn[($1 + 1) % ${#turn[@]}]}" v1/feedback -d "{\"model\": \"iris\", \"requestId\": \"request-$1\", \"label\": $label}")" >>"$dir/answers"
 }
-send_users() { come "$1" & users[$1]=$!; }
+come() {
+  local n=$1
+  until [[ -e $dir/closed ]]; do visit $((n += 1)) "user-$((RANDOM % 20000))"; sleep 0.1; done
+}
+open_doors() { rm -f "$dir/closed"; come "$1" & users=$!; }
+close_doors() { touch "$dir/closed"; wait "$users"; }
+all_say() { status a "$1" && status b "$1" && status c "$1"; }
 no_canary_since() { ! tail -n +"$1" "$dir/a.log" | grep -E 'and canary|stable v2|ReportStepPassed .* accepted'; }
 
 althing cluster init "$dir/town" --cluster-id drill --seed "eu-1.eu-west@127.0.0.1:$port" >/dev/null
 operator=$(jq -er '.. | .operator? // empty' "$dir/town/tokens.json")
 sed -i.all 's/0\.0\.0\.0/127.0.0.1/' "$machine/node.json" "$machine/agent.json"
-for name in a b; do
+for name in a b c; do
   jq --arg name $name --argjson port "${gateway[$name]}" \
     '.name = $name | .data = "data/" + $name | .gateway.port = $port | .operations.port = $port + 1' "$machine/agent.json" >"$machine/$name.json"
 done
@@ -87,13 +91,16 @@ for version in v1 v2 v3; do
   althing version register iris $version "$home/gateway/src/test/resources/outside/models/sklearn-no-zipmap/model.onnx" >/dev/null
 done
 holds "b stands by" soon status b '.role == "standby"'
+start_agent c
+holds "c stands by" soon status c '.role == "standby"'
 holds "the policy is active" soon shows regions/eu-west/view '.policySet > 0'
 rollout=$(soon roll_out v1)
-holds "both serve v1" soon shows "rollouts/$rollout" '.rollout.state == "succeeded"'
-holds "the node shows both" soon shows agents '[.items[].name] == ["a", "b"]'
+holds "all serve v1" soon shows "rollouts/$rollout" '.rollout.state == "succeeded"'
+holds "the node shows all" soon shows agents '[.items[].name] == ["a", "b", "c"]'
 right=$(ask a first | jq -e '.outputs[0].data[0]')
 
-send_users b
+balance b c
+open_doors 1000
 rollout=$(soon roll_out v2)
 holds "a gives v2 40 %" soon status a '.serving[0].canary.weightBasisPoints == 4000'
 holds "SIGSTOP to a" kill -STOP "${agent[a]}"
@@ -106,13 +113,25 @@ holds "SIGCONT to a" kill -CONT "${agent[a]}"
 holds "a lowers v2 to 0 and stands by" soon status a '.role == "standby" and .serving[0].canary == null'
 holds "a raised no weight and passed no step" no_canary_since $((lines + 1))
 
-send_users a
+close_doors
+balance a b c
 rollout=$(soon roll_out v3)
-holds "b leads and serves v3" soon status b '.role == "leader" and .serving[0].canary.version == "v3"'
-kill "${users[b]}"
-holds "SIGKILL to b" kill -KILL "${agent[b]}"
+holds "all give v3 40 %" soon all_say '.serving[0].canary.version == "v3" and .troubles == [] and any(.analyses[]; .rollout == "'"$rollout"'")'
+# Fewer users than minSampleSize, so that the step lasts. Each reaches every gateway.
+for n in {0..23}; do visit "$n" "regular-$((n % 8))"; done
+holds "8 users sent 24 requests, and each label once: every agent counts 8" \
+  soon all_say '.analyses[] | select(.rollout == "'"$rollout"'") | .metrics[0] | .canary.n + .stable.n == 8'
+open_doors 100000
+holds "the users pass the step: v3 has 50 %" soon all_say '.serving[0].canary.weightBasisPoints == 5000'
+close_doors
+leader=$(for name in a b c; do operations $name status; done | jq -er 'select(.role == "leader") | .name')
+balance "$(tr -d "$leader" <<<'a b c')"
+holds "SIGKILL to the leader, $leader" kill -KILL "${agent[$leader]}"
 touch "$dir/harm"
-holds "a's analysis fails, v3 is rolled back, users recover" soon shows "rollouts/$rollout" '.rollout.state == "recovered"'
+open_doors 200000
+holds "the others' analyses fail, v3 is rolled back, users recover" soon shows "rollouts/$rollout" '.rollout.state == "recovered"'
+close_doors
 holds "none of $(wc -l <"$dir/answers") requests to living gateways failed" test "$(grep -vc '^200' "$dir/answers")" = 0
+echo "labels, each sent to another gateway than its request: $(cut -d' ' -f2- "$dir/answers" | jq -r .status | sort | uniq -c | xargs)"
 althing region agents eu-west
-althing region forget-agent eu-west b
+althing region forget-agent eu-west "$leader"
