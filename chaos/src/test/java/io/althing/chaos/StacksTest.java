@@ -47,4 +47,18 @@ class StacksTest {
             assertThat(exit).as(script.output()).hasValue(0);
         }
     }
+
+    /** Other tests share the machine, so the time of a repair is only bounded here. */
+    @Test
+    void harm_on_kubernetes_takes_the_version_out_of_three_regions_on_three_stacks(@TempDir Path directory)
+            throws Exception {
+        try (var processes = new Processes()) {
+            Processes.Running script = processes.start("stacks", directory.resolve("stacks.log"),
+                    List.of("env", "REPAIR_MILLIS=15000", "./stacks.sh", "kubernetes"));
+            OptionalInt exit = script.exitCode(Duration.ofMinutes(20));
+
+            assumeTrue(!exit.equals(NOT_INSTALLED), "Kubernetes is not tested: " + script.output());
+            assertThat(exit).as(script.output()).hasValue(0);
+        }
+    }
 }
