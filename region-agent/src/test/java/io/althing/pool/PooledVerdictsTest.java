@@ -27,7 +27,7 @@ class PooledVerdictsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("soak")
     void harm_is_found_with_as_few_users_as_at_one_gateway() {
         double one = usersNeeded(30, seed -> new PooledRollout(seed, 1, HARM));
         double three = usersNeeded(30, seed -> new PooledRollout(seed, 3, HARM));
@@ -41,7 +41,7 @@ class PooledVerdictsTest {
     }
 
     @Test
-    @Tag("long")
+    @Tag("soak")
     void harmless_rollouts_are_rolled_back_within_alpha_by_all_agents_together() {
         int rollouts = 300;
         double alpha = PooledRollout.SUBJECT.policy().analysis().alphaRollback().doubleValue();
