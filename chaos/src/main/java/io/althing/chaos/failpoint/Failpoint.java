@@ -57,8 +57,8 @@ public record Failpoint(String name, String place, String type, String method, W
                         "transmit", When.BEFORE, Victim.LEADER, Provoked.BY_LOAD),
                 new Failpoint("before-response", "before a response is handed to the network", WIRE + "InboundRequest",
                         "sendResponse", When.BEFORE, Victim.FOLLOWER, Provoked.BY_LOAD),
-                new Failpoint("vote-kept", "after term and vote were synced, before the vote is told", JRAFT
-                        + "LocalRaftMetaStorage", "setTermAndVotedFor", When.AFTER, Victim.FOLLOWER,
+                new Failpoint("vote-kept", "after term and vote were synced, before the vote is told",
+                        RAFT + "log.VoteStorage", "setTermAndVotedFor", When.AFTER, Victim.FOLLOWER,
                         Provoked.BY_HANDOVER),
                 new Failpoint("checkpoint-made", "after the state's files were linked into a snapshot", STATE,
                         "checkpoint", When.AFTER, Victim.ANY, Provoked.BY_SNAPSHOT),

@@ -10,7 +10,6 @@ import io.althing.registry.policy.RegionPolicy.Step;
 import io.althing.registry.policy.Window;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
-import io.althing.registry.values.Sha256;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +21,9 @@ import java.util.stream.Stream;
 /** Policies that say anything a policy can say, with times that a few ticks are enough for. One thread. */
 final class DrawnPolicies {
     private static final int FULL = 10_000;
-    private static final Sha256 RECORDING = Papers.text("recorded requests").digest();
+    static final RegionPolicy.Validation VALIDATION = new RegionPolicy.Validation(
+            Papers.text("recorded requests").digest(),
+            List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))));
 
     private final Dice dice;
     private final int approvals;
@@ -55,8 +56,7 @@ final class DrawnPolicies {
         return new RegionPolicy(region, "team-" + dice.below(1_000), RegionPolicy.Strategy.CANARY, steps(), analysis,
                 gates(region), rollback, new RegionPolicy.Partition(RegionPolicy.OnPartition.ROLLBACK, 60_000),
                 new RegionPolicy.Accepts(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false),
-                maybe(0.2, new RegionPolicy.Validation(RECORDING,
-                        List.of(new RegionPolicy.Requirement("accuracy", true, new BigDecimal("0.9"))))),
+                maybe(0.2, VALIDATION),
                 List.of(), maybe(0.4, new RegionPolicy.Monitoring(dice.below(3) * 1_000, 5_000)), Optional.empty(),
                 signals(), selector, List.of());
     }

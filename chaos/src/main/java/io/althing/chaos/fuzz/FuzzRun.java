@@ -6,7 +6,9 @@ import io.althing.chaos.sim.time.Dice;
 import io.althing.chaos.sim.time.SimClock;
 import io.althing.codec.Codecs;
 import io.althing.codec.MalformedMessage;
+import io.althing.registry.Clock;
 import io.althing.registry.RegistryState;
+import io.althing.registry.Table;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Proposal;
@@ -118,6 +120,9 @@ final class FuzzRun {
             }
             tidy(replicas, story::next);
             settle(replicas, story);
+            if (ofRegions()) {
+                allAbsent(replicas);
+            }
         } else if (segments) {
             var story = new SegmentStory(dice.of("segment"));
             for (int i = 0; i < CROWDED; i++) {
@@ -155,6 +160,23 @@ final class FuzzRun {
             now = now.plus(pace);
             send(replicas, FuzzStory.tick());
         }
+        withASlowClock(replicas);
+    }
+
+    /** A leader whose clock is a minute behind takes over. */
+    private void withASlowClock(Judge replicas) {
+        Optional<Instant> before = replicas.state().get(Table.CLOCK, Table.ONLY).map(Clock::time);
+        now = now.minusSeconds(60);
+        send(replicas, FuzzStory.tick());
+        replicas.state().get(Table.CLOCK, Table.ONLY).map(Clock::time)
+                .filter(after -> before.filter(after::isBefore).isPresent())
+                .ifPresent(_ -> found("time-is-the-log's", "a leader with a slow clock set the time back"));
+    }
+
+    /** People declare one region after the other absent. */
+    private void allAbsent(Judge replicas) {
+        Callers.WITH_NEWCOMER.forEach(region -> Callers.PEOPLE.forEach(
+                person -> sendPromptly(replicas, Ask.of(person, new Command.DeclareRegionAbsent(region, "flooded")))));
     }
 
     /** Some stories go on while people delete and rename. */

@@ -109,15 +109,16 @@ public final class Fuzzer {
     }
 
     /** The first promise broken in the life of a seed. */
-    public static Optional<Breach> broken(long seed) {
-        return broken(new FuzzRun(seed, new Library().codecs()));
+    public static LongFunction<Optional<Breach>> broken() {
+        var library = new Library();
+        return seed -> broken(new FuzzRun(seed, library.codecs()));
     }
 
     /** The same for each seed in whose life regions come and go; the others are passed over. */
     public static LongFunction<Optional<Breach>> brokenByRegions() {
         var library = new Library();
         return seed -> Optional.of(new FuzzRun(seed, library.codecs())).filter(FuzzRun::ofRegions)
-                .flatMap(Fuzzer::broken);
+                .flatMap(life -> broken(life));
     }
 
     private static Optional<Breach> broken(FuzzRun life) {

@@ -53,7 +53,10 @@ final class WeeksAgents {
         this.theme = theme;
         this.dice = dice;
         this.policies = new WeeksPolicies(dice.of("policies"), theme);
-        this.troubled = theme == Theme.HISTORY ? 0 : dice.pick(List.of(0.0, 0.05, 0.15));
+        this.troubled = switch (theme) {
+            case HISTORY, FEW_USERS, SECOND_CHANCE -> 0;
+            case PLAIN, REGIONS, VOTES -> dice.pick(List.of(0.0, 0.05, 0.15));
+        };
     }
 
     /** What the region's agent says next, if anything. */
@@ -234,13 +237,19 @@ final class WeeksAgents {
         RegionPolicy policy = RolloutPolicies.of(state, rollout, part);
         if (part.phase() == RegionRollout.Phase.WAITING && rollout.state() == Rollout.State.RUNNING) {
             return policy.validation().filter(v -> !part.validated())
-                    .map(v -> finding(part, willing || dice.chance(0.7) ? Finding.VALID : Finding.INVALID));
+                    .map(v -> finding(part,
+                            willing || dice.chance(valid(rollout, part)) ? Finding.VALID : Finding.INVALID));
         }
         boolean serves = state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
                 .filter(t -> t.serving(rollout.version())).isPresent();
         return serves && part.serves() && rollout.state().analysed()
                 ? check(part, policy, willing, rollout.state() == Rollout.State.PAUSED)
                 : Optional.empty();
+    }
+
+    /** How likely the version passes its validation. */
+    private double valid(Rollout rollout, RegionRollout part) {
+        return theme == Theme.SECOND_CHANCE && !part.had(rollout.version()) ? 1 : 0.7;
     }
 
     /** What a check of the metrics leads to; while a rollout is paused, the analysis often runs out of time. */
@@ -265,7 +274,8 @@ final class WeeksAgents {
 
     /** Whether the region's users are too few to bound this version's harm, so that its analysis runs out of time. */
     private boolean fewUsers(RegionRollout part) {
-        return theme == Theme.PLAIN && dice.of("few users " + Table.key(part.rollout(), part.region())).chance(0.4);
+        return theme == Theme.FEW_USERS || (theme == Theme.PLAIN
+                && dice.of("few users " + Table.key(part.rollout(), part.region())).chance(0.4));
     }
 
     private Command failed(RegionRollout part) {

@@ -70,12 +70,37 @@ final class WeeksPeople {
         if (undisturbed(state, model)) {
             return orderly(state, model, latest);
         }
+        if (theme == Theme.SECOND_CHANCE && latest.isPresent() && !servesQuarantined(state, model)
+                && dice.chance(0.9)) {
+            return latest.get().state().ended()
+                    ? Optional.of(Ask.of(Callers.PEOPLE.getFirst(), secondChance(state, latest.get())))
+                    : willing(state);
+        }
         if (latest.filter(r -> impatient(state, r)).isPresent()) {
             return Optional.of(ask(latest, new Command.AbortRollout(latest.get().id(), "it leaves too slowly")));
         }
         return dice.chance(latest.filter(r -> !r.state().ended()).isPresent() ? busy : 0.5)
                 ? Optional.of(ask(latest, wish(state, model, latest)))
                 : Optional.empty();
+    }
+
+    private static Stream<VersionId> quarantined(RegistryState state, ModelName model) {
+        return state.all(Table.VERSIONS, model + "/").stream().filter(v -> v.quarantineCause().isPresent())
+                .map(ModelVersion::version);
+    }
+
+    private static boolean servesQuarantined(RegistryState state, ModelName model) {
+        return state.all(Table.TARGETS, model + "/").stream().filter(ServingTarget::confirmed)
+                .flatMap(target -> target.stable().stream()).anyMatch(quarantined(state, model).toList()::contains);
+    }
+
+    /** The latest version is rolled back, which quarantines it; then one region gets it all the same. */
+    private Command secondChance(RegistryState state, Rollout latest) {
+        return quarantined(state, latest.model()).findFirst()
+                .<Command>map(version -> new Command.RequestRollout(id(), latest.model(), version,
+                        List.of(dice.pick(Callers.REGIONS)), "it is well there").evenIfQuarantined())
+                .orElseGet(() -> new Command.RollbackModel(latest.model(), Optional.of(latest.version()),
+                        Optional.empty(), List.of(), "it hurts"));
     }
 
     /** Whether somebody will not wait for a version that leaves in steps. */
@@ -88,7 +113,8 @@ final class WeeksPeople {
     private boolean undisturbed(RegistryState state, ModelName model) {
         return state.all(Table.VERSIONS, model + "/").size() < switch (theme) {
             case PLAIN -> 0;
-            case REGIONS, VOTES -> 2;
+            case REGIONS, VOTES, FEW_USERS -> 2;
+            case SECOND_CHANCE -> 3;
             case HISTORY -> VERSIONS;
         };
     }

@@ -74,6 +74,13 @@ final class WeeksPolicies {
         policy = policy
                 .with(new RegionPolicy.Safeguards(policy.probation().toMillis(), policy.onAlarm(), haste.chance(0.85)));
         policy = Tampering.with(policy, "gates", Tampering.with(policy.gates(), "windows", windows()));
+        if (theme == Theme.FEW_USERS) {
+            policy = Tampering.with(policy, "analysis",
+                    Tampering.with(policy.analysis(), "onInconclusive", RegionPolicy.OnInconclusive.PAUSE));
+        }
+        if (theme == Theme.SECOND_CHANCE) {
+            policy = Tampering.with(policy, "validation", Optional.of(DrawnPolicies.VALIDATION));
+        }
         if (theme == Theme.REGIONS && policy.region().equals(Callers.REGIONS.getLast()) && dice.chance(0.6)) {
             policy = Tampering.with(policy, "gates",
                     Tampering.with(policy.gates(), "requiresPromoted", Callers.REGIONS.subList(0, 2)));

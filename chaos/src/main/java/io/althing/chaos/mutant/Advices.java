@@ -187,17 +187,6 @@ final class Advices {
         }
     }
 
-    /** Term and vote are written, but not synced. JRaft syncs them whenever it syncs its log, so neither may be. */
-    static final class VotesUnsynced {
-        private VotesUnsynced() {}
-
-        @Advice.OnMethodExit
-        static void exit(@Advice.Return(typing = Assigner.Typing.DYNAMIC) Object returned) {
-            Planted.off(returned, "setSync");
-            Planted.off(returned, "setSyncMeta");
-        }
-    }
-
     /** Who asks is told that it is done as soon as the leader has taken it into its own log. */
     static final class AcknowledgedOnAppend {
         private AcknowledgedOnAppend() {}

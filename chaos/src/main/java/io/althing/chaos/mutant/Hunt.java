@@ -28,16 +28,16 @@ record Hunt(Mutant mutant, double seconds, long lives, Optional<Catch> caught) {
         }
     }
 
-    /** Hunts for a bug, or, without one, for whatever is there. */
-    static Hunt of(Mutant mutant, boolean planted, long seed, long millis) {
+    /** Hunts for a bug, or, without one, for whatever is there: from a seed on, for at most so many lives and so much of the processor. */
+    static Hunt of(Mutant mutant, boolean planted, long seed, long lives, long millis) {
         return switch (mutant.where()) {
-            case Where.Lives lives -> simulated("hunt", mutant, planted, seed, millis);
-            case Where.Users users -> simulated("users", mutant, planted, seed, millis);
-            case Where.Probation _ -> simulated("probation", mutant, planted, seed, millis);
-            case Where.Commands commands -> simulated("commands", mutant, planted, seed, millis);
-            case Where.Regions regions -> simulated("regions", mutant, planted, seed, millis);
-            case Where.AfterRollouts _ -> simulated("afterRollouts", mutant, planted, seed, millis);
-            case Where.Orders orders -> simulated("orders", mutant, planted, seed, millis);
+            case Where.Lives _ -> simulated("hunt", mutant, planted, seed, lives, millis);
+            case Where.Users _ -> simulated("users", mutant, planted, seed, lives, millis);
+            case Where.Probation _ -> simulated("probation", mutant, planted, seed, lives, millis);
+            case Where.Commands _ -> simulated("commands", mutant, planted, seed, lives, millis);
+            case Where.Regions _ -> simulated("regions", mutant, planted, seed, lives, millis);
+            case Where.AfterRollouts _ -> simulated("afterRollouts", mutant, planted, seed, lives, millis);
+            case Where.Orders _ -> simulated("orders", mutant, planted, seed, lives, millis);
             case Where.Stores stores -> inAProcess(mutant, planted,
                     (directory, flags) -> stores.drill().run(directory, flags).map(b -> Catch.of(seed, b)));
             case Where.Power power -> inAProcess(mutant, planted,
@@ -66,24 +66,19 @@ record Hunt(Mutant mutant, double seconds, long lives, Optional<Catch> caught) {
         }
     }
 
-    private static Hunt simulated(String probe, Mutant mutant, boolean planted, long seed, long millis) {
+    private static Hunt simulated(String probe, Mutant mutant, boolean planted, long seed, long lives, long millis) {
         long start = Probe.cpu();
-        var loader = new MutantLoader(Hunt.class.getClassLoader(), planted ? Optional.of(mutant) : Optional.empty());
-        String[] found = probe(loader, probe, seed, millis);
-        if (planted && !loader.planted()) {
-            throw new IllegalStateException(
-                    "mutant " + mutant.name() + ": class " + mutant.type() + " was never loaded");
-        }
+        String[] found = probe(Optional.of(mutant).filter(_ -> planted), probe, seed, lives, millis);
         Optional<Catch> caught = found.length == 1
                 ? Optional.empty()
                 : Optional.of(new Catch(Long.parseLong(found[1]), found[2], found[3]));
         return new Hunt(mutant, (Probe.cpu() - start) / 1e9, Long.parseLong(found[0]), caught);
     }
 
-    private static String[] probe(ClassLoader loader, String what, long seed, long millis) {
+    private static String[] probe(Optional<Mutant> bug, String what, long seed, long lives, long millis) {
         try {
-            return (String[]) loader.loadClass(Probe.class.getName())
-                    .getMethod(what, long.class, long.class, long.class).invoke(null, seed, Long.MAX_VALUE, millis);
+            return (String[]) MutantLoader.with(bug, Probe.class, probe -> probe
+                    .getMethod(what, long.class, long.class, long.class).invoke(null, seed, lives, millis));
         } catch (InvocationTargetException e) {
             throw new IllegalStateException("an exception, no broken promise: the bug no longer fits its class",
                     e.getCause());

@@ -15,15 +15,18 @@ final class HuntTable {
     private static final String HEAD = """
             # Planted bugs and what caught them
 
-            Written by `./althing chaos mutants --seconds 400 --keep docs/testing/MUTANTS.md`. To repeat a row, run
-            `./althing chaos mutants --only NAME --seed SEED`. After a change to the code, the same seed may need more lives.
+            Written by `./althing chaos mutants --again --keep docs/testing/MUTANTS.md`, which begins each hunt at the seed of its row.
+            `MutantsTest` hunts from that seed too, so write the table again when a change makes it slow.
+            To repeat a row, run `./althing chaos mutants --only NAME --seed SEED`.
+            A row with **nothing** needs a longer hunt, or, with 0 lives, a first one; `MutantsTest` skips it until it has a seed.
 
-            A life is one simulated run. Their number shows how rarely the bug appears, unless the hunt began at the seed that shows it.
-            Seconds are processor time for simulated lives, and elapsed time for drills with their own processes.
+            A life is one simulated run. More than one means that the hunt began at an earlier seed, or, for `WatchBugs`, that a promise is about many lives.
+            Seconds are processor time of the hunting thread for simulated lives, and elapsed time for drills with their own processes.
 
             | bug | planted in | caught by | seed | lives | seconds |
             |---|---|---|---|---|---|
             """;
+    private static final int SEED = 4;
     private static final String NOTHING = "**nothing**";
 
     private final Optional<Path> file;
@@ -31,11 +34,6 @@ final class HuntTable {
 
     private HuntTable(Optional<Path> file) {
         this.file = file;
-    }
-
-    /** An empty table that will be kept in the file. */
-    static HuntTable fresh(Optional<Path> file) {
-        return new HuntTable(file);
     }
 
     /** The table in a file, with what it knows of these bugs; without a file, an empty one that is kept nowhere. */
@@ -55,10 +53,19 @@ final class HuntTable {
         return "| " + mutant.name() + ": " + mutant.bug() + " | ";
     }
 
+    boolean lists(Mutant mutant) {
+        return rows.containsKey(mutant.name());
+    }
+
     /** Whether an earlier hunt caught it. */
     boolean caught(Mutant mutant) {
         String row = rows.get(mutant.name());
         return row != null && !row.contains(NOTHING);
+    }
+
+    /** The life in which an earlier hunt caught it; else the first. */
+    long seed(Mutant mutant) {
+        return caught(mutant) ? Long.parseLong(rows.getOrDefault(mutant.name(), "").split("\\|", -1)[SEED].strip()) : 1;
     }
 
     /** How many of these were caught, now or earlier. */

@@ -1,5 +1,7 @@
 package io.althing.chaos.mutant;
 
+import io.althing.chaos.power.PowerDrill;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.bytebuddy.dynamic.DynamicType;
 
@@ -13,4 +15,13 @@ import net.bytebuddy.dynamic.DynamicType;
  * @param where what must catch it
  */
 record Mutant(String name, String bug, String type, UnaryOperator<DynamicType.Builder<?>> plant,
-        Where where) {}
+        Where where) {
+    /** What this machine lacks for the hunt. */
+    Optional<String> missing() {
+        return switch (where) {
+            case Where.Stores stores -> stores.drill().missing();
+            case Where.Power _ when !PowerDrill.possible() -> Optional.of("a loss of power needs strace");
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,7 +1,6 @@
 package io.althing.chaos.mutant;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.bytebuddy.ByteBuddy;
@@ -11,50 +10,52 @@ import net.bytebuddy.dynamic.scaffold.MethodGraph;
 import net.bytebuddy.matcher.ElementMatchers;
 import net.bytebuddy.pool.TypePool;
 
-/** Loads the house anew, with one bug planted, beside the house that runs. */
+/** A second copy of Althing's classes, in which bugs are planted. All hunts share it, because loading it costs more than most lives. */
 final class MutantLoader extends ClassLoader {
-    private static final String HOUSE = "io.althing.";
-
+    private static final String OURS = "io.althing.";
     private static final ClassFileLocator FILES = ClassFileLocator.ForClassLoader
             .of(MutantLoader.class.getClassLoader());
     private static final TypePool TYPES = TypePool.Default.WithLazyResolution.of(FILES);
+    private static final MutantLoader COPY = new MutantLoader();
 
-    private final Optional<Mutant> mutant;
-    private boolean planted;
-
-    /** @param mutant empty to load the house as it is */
-    MutantLoader(ClassLoader parent, Optional<Mutant> mutant) {
-        super(parent);
-        this.mutant = mutant;
+    private MutantLoader() {
+        super(MutantLoader.class.getClassLoader());
     }
 
-    /** Whether the class to be mutated has been loaded. */
-    boolean planted() {
-        return planted;
+    /** What is done with a class of the copy. */
+    interface Use<T> {
+        T of(Class<?> copy) throws ReflectiveOperationException;
+    }
+
+    /** Uses the copy of a class while the bug, if any, is planted. */
+    static synchronized <T> T with(Optional<Mutant> bug, Class<?> type, Use<T> use)
+            throws ReflectiveOperationException {
+        Class<?> copy = COPY.loadClass(type.getName());
+        if (bug.isEmpty()) {
+            return use.of(copy);
+        }
+        Class<?> changed = Class.forName(bug.get().type(), true, COPY);
+        PlantingAgent.redefine(changed, rewritten(changed.getName(), bug.get().plant()));
+        try {
+            return use.of(copy);
+        } finally {
+            PlantingAgent.redefine(changed, shipped(changed.getName()));
+        }
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith(HOUSE)) {
+        if (!name.startsWith(OURS)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {
             Class<?> known = findLoadedClass(name);
-            return known != null ? known : define(name);
+            if (known != null) {
+                return known;
+            }
+            byte[] bytes = shipped(name);
+            return defineClass(name, bytes, 0, bytes.length);
         }
-    }
-
-    private Class<?> define(String name) throws ClassNotFoundException {
-        byte[] bytes = mutant.filter(m -> m.type().equals(name)).map(this::mutated).orElse(null);
-        if (bytes == null) {
-            bytes = bytes(name);
-        }
-        return defineClass(name, bytes, 0, bytes.length);
-    }
-
-    private byte[] mutated(Mutant bug) {
-        planted = true;
-        return rewritten(bug.type(), bug.plant());
     }
 
     /** A class after a change, which reaches its lambdas too: Byte Buddy passes over all synthetic methods unless told otherwise. */
@@ -64,12 +65,13 @@ final class MutantLoader extends ClassLoader {
                 .getBytes();
     }
 
-    private byte[] bytes(String name) throws ClassNotFoundException {
-        try (InputStream in = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
-            if (in == null) {
+    private static byte[] shipped(String name) throws ClassNotFoundException {
+        try {
+            ClassFileLocator.Resolution file = FILES.locate(name);
+            if (!file.isResolved()) {
                 throw new ClassNotFoundException(name);
             }
-            return in.readAllBytes();
+            return file.resolve();
         } catch (IOException e) {
             throw new ClassNotFoundException(name, e);
         }

@@ -15,6 +15,7 @@ import io.althing.registry.StateDelta;
 import io.althing.serving.route.RouteTarget;
 import io.althing.store.LogRecord;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -87,10 +88,11 @@ final class Mutants {
                 mutant("applies-with-its-own-clock", "apply reads the machine's clock", STORE + "Applier$Application",
                         calls("run", method(LogRecord.class, "stamp"),
                                 planted("ownClock", LogRecord.class))),
-                mutant("lets-time-run-back", "a leader with a slow clock sets time back", STORE
+                new Mutant("lets-time-run-back", "a leader with a slow clock sets time back", STORE
                         + "Applier$Application",
                         calls("run", method(Instant.class, "isAfter", Instant.class),
-                                planted("never", Instant.class, Instant.class))),
+                                planted("never", Instant.class, Instant.class)),
+                        new Where.Commands()),
                 mutant("applies-in-no-order", "what a command changes is kept in an unordered map", STORE
                         + "Evaluator$Hearing",
                         calls("inBytes", method(StateDelta.class, "changes"),
@@ -107,9 +109,9 @@ final class Mutants {
                 mutant("ignores-deadlines", "a rollback vote stays open after its deadline",
                         RULES + "rollback.RollbackVoteDecisions",
                         woven("atDeadline", Advices.NoneOfThem.class)),
-                mutant("decides-and-does-not-do", "a decided rollback leaves the regions as they are",
+                new Mutant("decides-and-does-not-do", "a decided rollback leaves the regions as they are",
                         RULES + "rollback.RollbackVoteDecisions",
-                        without("rollBack", RULES + "rollback.Withdrawals", "withdraw")),
+                        without("rollBack", RULES + "rollback.Withdrawals", "withdraw"), new Where.Commands()),
                 mutant("accepts-stale-revisions", "If-Match is not looked at", RULES + "core.DecisionContext",
                         woven("stale", Advices.Empty.class)),
                 mutant("checks-no-signature", "anybody may vote for a region", RULES + "core.DecisionContext",
@@ -117,9 +119,11 @@ final class Mutants {
                 mutant("checks-no-region", "one region's agent may speak for another's",
                         REGISTRY + "command.CommandRules",
                         woven("regional", Advices.Empty.class)),
-                mutant("goes-on-during-a-rollback-vote", "an open rollback vote stops nobody", RULES + "gate.StepGates",
+                new Mutant("goes-on-during-a-rollback-vote", "an open rollback vote stops nobody",
+                        RULES + "gate.StepGates",
                         instead("halted", RULES + "gate.StepGates", "vote",
-                                planted("nothing", Object.class, Object.class))),
+                                planted("nothing", Object.class, Object.class)),
+                        new Where.Commands()),
                 mutant("overtakes-waves", "a region does not wait for the wave before it", RULES + "gate.StartGates",
                         woven("waves", Advices.Empty.class)),
                 mutant("skips-pauses", "timed pauses are not waited for", RULES + "policy.Policies",
@@ -164,8 +168,10 @@ final class Mutants {
                 lasting("log", "does-not-sync-its-log", "a node answers before its log is on disk", RAFT
                         + "JraftOptions", woven("raft", Advices.LogUnsynced.class)),
                 new Mutant("does-not-sync-its-votes", "a node tells its vote before it is on disk",
-                        RAFT + "JraftOptions",
-                        woven("raft", Advices.VotesUnsynced.class), new Where.Stores(StoresDrill.TWO_CANDIDATES)),
+                        RAFT + "log.VoteFile",
+                        instead("write", "io.althing.files.DurableFiles", "replace",
+                                planted("unsynced", Path.class, byte[].class)),
+                        new Where.Stores(StoresDrill.TWO_CANDIDATES)),
                 new Mutant("reads-without-a-quorum", "a linearizable read is answered from what is applied here",
                         RAFT + "request.Reader", instead("attempt", "com.alipay.sofa.jraft.Node", "readIndex",
                                 planted("readAtOnce", Object.class, byte[].class, Object.class)),

@@ -2,7 +2,6 @@ package io.althing.chaos.mutant;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.althing.chaos.power.PowerDrill;
 import io.althing.chaos.sim.QuietLogs;
 import io.althing.cli.options.Output;
 import io.althing.client.ExitCode;
@@ -27,13 +26,13 @@ public final class MutantsCommand implements Callable<Integer> {
     @Option(names = "--seconds", defaultValue = "60", description = "seconds of the processor each is hunted at most (default: ${DEFAULT-VALUE})")
     private long seconds = 60;
 
-    @Option(names = "--seed", defaultValue = "1", paramLabel = "S", description = "the first life (default: ${DEFAULT-VALUE})")
-    private long seed = 1;
+    @Option(names = "--seed", paramLabel = "S", description = "the first life (default: the one in the kept table, else 1)")
+    private Optional<Long> seed = Optional.empty();
 
     @Option(names = "--keep", paramLabel = "FILE", description = "keep the table in a file, as Markdown; what it says was caught is not hunted again")
     private Optional<Path> keep = Optional.empty();
 
-    @Option(names = "--again", description = "begin the kept table anew")
+    @Option(names = "--again", description = "also hunt what the kept table says was caught")
     private boolean again;
 
     @Mixin
@@ -50,17 +49,18 @@ public final class MutantsCommand implements Callable<Integer> {
         }
         QuietLogs.logs();
         List<Mutant> wanted = Mutants.all().stream().filter(m -> only.isEmpty() || only.contains(m.name())).toList();
-        HuntTable table = again ? HuntTable.fresh(keep) : HuntTable.in(keep, Mutants.all());
+        HuntTable table = HuntTable.in(keep, Mutants.all());
         var hunts = new ArrayList<Hunt>();
         for (Mutant mutant : wanted) {
-            if (table.caught(mutant)) {
+            if (!again && table.caught(mutant)) {
                 output.progress(mutant.name() + " was caught before");
-            } else if (missing(mutant).isPresent()) {
-                output.progress(mutant.name() + " is left out: " + missing(mutant).get());
+            } else if (mutant.missing().isPresent()) {
+                output.progress(mutant.name() + " is left out: " + mutant.missing().get());
             } else {
                 output.progress("%s, %d of %d, is hunted for at most %d s".formatted(mutant.name(),
                         wanted.indexOf(mutant) + 1, wanted.size(), seconds));
-                Hunt hunt = Hunt.of(mutant, true, seed, seconds * 1_000);
+                Hunt hunt = Hunt.of(mutant, true, seed.orElseGet(() -> table.seed(mutant)), Long.MAX_VALUE,
+                        seconds * 1_000);
                 hunts.add(hunt);
                 table.add(hunt, Mutants.all());
                 tell(hunt);
@@ -70,22 +70,6 @@ public final class MutantsCommand implements Callable<Integer> {
         output.print(() -> json(hunts, caught),
                 out -> out.printf("%d of %d planted bugs caught%n", caught, wanted.size()));
         return caught == wanted.size() ? ExitCode.OK : ExitCode.REFUSED;
-    }
-
-    private static Optional<String> missing(Mutant mutant) {
-        return switch (mutant.where()) {
-            case Where.Lives lives -> Optional.empty();
-            case Where.Users users -> Optional.empty();
-            case Where.Probation _ -> Optional.empty();
-            case Where.Commands commands -> Optional.empty();
-            case Where.Regions regions -> Optional.empty();
-            case Where.AfterRollouts _ -> Optional.empty();
-            case Where.Orders orders -> Optional.empty();
-            case Where.Stores stores -> stores.drill().missing();
-            case Where.Power power -> PowerDrill.possible()
-                    ? Optional.empty()
-                    : Optional.of("a loss of power needs strace");
-        };
     }
 
     private void tell(Hunt hunt) {

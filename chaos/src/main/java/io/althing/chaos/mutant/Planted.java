@@ -26,7 +26,10 @@ import io.althing.registry.values.Sha256;
 import io.althing.serving.route.RouteTarget;
 import io.althing.store.LogRecord;
 import io.althing.store.Receipt;
+import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
@@ -200,6 +203,11 @@ public final class Planted {
         return policy.steps().getFirst() instanceof RegionPolicy.Step.Mirror
                 ? Policies.nextWeightStep(policy, 0).orElse(0)
                 : 0;
+    }
+
+    /** The file is written, but not synced. */
+    public static void unsynced(Path file, byte[] content) throws IOException {
+        Files.write(file, content);
     }
 
     /** An option is turned off. */

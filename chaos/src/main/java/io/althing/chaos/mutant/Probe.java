@@ -4,10 +4,10 @@ import io.althing.chaos.fuzz.Fuzzer;
 import io.althing.chaos.sim.Library;
 import io.althing.chaos.sim.Simulator;
 import io.althing.chaos.sim.promise.Breach;
-import io.althing.chaos.users.ProbationLife;
-import io.althing.chaos.users.Afterlives;
-import io.althing.chaos.users.UserLives;
 import io.althing.chaos.single.OrdersDrill;
+import io.althing.chaos.users.Afterlives;
+import io.althing.chaos.users.ProbationLife;
+import io.althing.chaos.users.UserLives;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -46,9 +46,10 @@ public final class Probe {
         return check(one -> ProbationLife.broken(one, library), seed, lives, millis);
     }
 
-    /** The same, with what follows rollouts. */
+    /** The same, with what follows rollouts. These promises are about all lives so far, so the seed in the answer is the first. */
     public static String[] afterRollouts(long seed, long lives, long millis) {
-        return check(new Afterlives(Afterlives.USUAL_REQUESTS)::live, seed, lives, millis);
+        String[] found = check(new Afterlives(Afterlives.USUAL_REQUESTS)::live, seed, lives, millis);
+        return found.length == 1 ? found : new String[]{found[0], "" + seed, found[2], found[3]};
     }
 
     /** The same, with late orders to a fence in place of lives. */
@@ -58,7 +59,7 @@ public final class Probe {
 
     /** The same with commands of all kinds for the state machine alone. */
     public static String[] commands(long seed, long lives, long millis) {
-        return check(Fuzzer::broken, seed, lives, millis);
+        return check(Fuzzer.broken(), seed, lives, millis);
     }
 
     /** The same with weeks in which regions come and go. */

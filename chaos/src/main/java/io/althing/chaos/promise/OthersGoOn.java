@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A region's absence takes no other region out of a rollout. A hold does not lift what others require of it. */
+/** A region's absence takes no other region out of a rollout. A hold does not lift what others require of it; an urgent rollout does. */
 final class OthersGoOn implements Promise {
     private final Set<String> lifted = new HashSet<>();
 
@@ -30,15 +30,16 @@ final class OthersGoOn implements Promise {
                 lifted.add(Table.key(e.rollout(), e.region()));
             }
         });
-        moment.eachStep(e -> waiting(moment, e.rollout(), e.region()).ifPresent(rollout -> RolloutPolicies
-                .of(moment.state(), rollout, moment.past().part(e.rollout(), e.region()).orElseThrow()).gates()
-                .requires().stream()
-                .filter(other -> !lifted.contains(Table.key(e.rollout(), other)))
-                .filter(other -> moment.state().get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), other))
-                        .filter(part -> part.previous().isPresent() && !part.full()).isPresent())
-                .forEach(other -> wrong
-                        .accept(e.region() + " begins, though it requires " + other
-                                + ", which has not promoted and is not absent"))));
+        moment.eachStep(e -> waiting(moment, e.rollout(), e.region()).filter(_ -> !moment.urgent(e.rollout()))
+                .ifPresent(rollout -> RolloutPolicies
+                        .of(moment.state(), rollout, moment.past().part(e.rollout(), e.region()).orElseThrow()).gates()
+                        .requires().stream()
+                        .filter(other -> !lifted.contains(Table.key(e.rollout(), other)))
+                        .filter(other -> moment.state().get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), other))
+                                .filter(part -> part.previous().isPresent() && !part.full()).isPresent())
+                        .forEach(other -> wrong
+                                .accept(e.region() + " begins, though it requires " + other
+                                        + ", which has not promoted and is not absent"))));
         if (moment.events().stream().noneMatch(Event.RollbackVoteSettled.class::isInstance)) {
             moment.each(Event.RegionAbsent.class, absent -> moment.each(Event.RegionRolledBack.class,
                     e -> waiting(moment, e.rollout(), e.region())

@@ -132,7 +132,12 @@ final class WaitsAsLongAsItSays implements Promise {
             case Event.RolloutMoved m when m.rollout().equals(rollout.id()) -> m.cause().parts();
             case Event.RegionRolledBack b when b.rollout().equals(rollout.id()) -> b.cause().parts();
             default -> Stream.<Cause>empty();
-        }).flatMap(cause -> cause instanceof Cause.NotConfirmedInTime late ? Stream.of(late.regions()) : Stream.empty())
+        }).flatMap(cause -> switch (cause) {
+            case Cause.NotConfirmedInTime late -> Stream.of(late.regions());
+            case Cause.RollbackUnconfirmed late ->
+                Stream.of(late.regions().stream().map(Cause.LateRegion::region).toList());
+            default -> Stream.<List<Region>>empty();
+        })
                 .findFirst().orElse(List.of());
         long patience = Math.max(LEAST_PATIENCE_MILLIS,
                 Policies.global(moment.state(), rollout.policySet()).regionLostAfterMillis());

@@ -3,12 +3,16 @@ package io.althing.chaos.mutant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import io.althing.chaos.power.PowerDrill;
 import io.althing.chaos.sim.QuietLogs;
 import io.althing.chaos.single.OrdersDrill;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import net.bytebuddy.dynamic.DynamicType;
 import net.bytebuddy.jar.asm.ClassReader;
@@ -18,9 +22,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class MutantsTest {
+    /** A change of the rules or the workload may move a bug to a later seed. Lives end a hunt, not time, so every machine finds the same. */
+    private static final long LIVES = 500;
+    private static final long NO_HURRY = Duration.ofHours(1).toMillis();
+    private static final Map<Lives, Optional<Hunt.Catch>> UNPLANTED = new ConcurrentHashMap<>();
+
+    private record Lives(Where where, long seed, long count) {}
+
     @BeforeAll
     static void quiet() {
         QuietLogs.logs();
@@ -57,28 +68,36 @@ class MutantsTest {
                 .isEqualTo(code(bug, UnaryOperator.identity()));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"forgets-requests", "skips-pauses", "applies-with-its-own-clock", "routes-by-old-orders"})
-    @Tag("long")
-    void a_planted_bug_is_caught(String name) {
-        assertThat(Hunt.of(named(name), true, 1, 120_000).caught()).isPresent();
+    @Test
+    void the_page_lists_every_bug() throws IOException {
+        HuntTable page = page();
+        assertThat(Mutants.all().stream().filter(bug -> !page.lists(bug)).map(Mutant::name)).isEmpty();
+    }
+
+    private static HuntTable page() throws IOException {
+        return HuntTable.in(Optional.of(Path.of("..", "docs", "testing", "MUTANTS.md")), Mutants.all());
+    }
+
+    static List<String> bugs() {
+        return Mutants.all().stream().map(Mutant::name).toList();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"acts-before-it-is-journalled", "cosigns-before-fsync"})
+    @MethodSource("bugs")
     @Tag("long")
-    void a_loss_of_power_shows_what_was_not_synced(String name) {
-        assumeThat(PowerDrill.possible()).as("needs strace").isTrue();
-        assertThat(Hunt.of(named(name), true, 1, 0).caught()).isPresent();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"does-not-sync-its-votes", "reads-without-a-quorum", "acknowledges-before-commit"})
-    @Tag("long")
-    void a_schedule_for_real_stores_shows_a_bug_in_replication(String name) {
-        Mutant mutant = named(name);
-        assumeThat(((Where.Stores) mutant.where()).drill().missing()).as("what this machine lacks").isEmpty();
-        assertThat(Hunt.of(mutant, true, 1, 0).caught()).isPresent();
+    void a_planted_bug_is_caught_in_a_life_that_is_well_without_it(String name) throws IOException {
+        Mutant bug = named(name);
+        assumeThat(bug.missing()).as("what this machine lacks").isEmpty();
+        assumeThat(page().caught(bug)).as("MUTANTS.md has a seed for %s", name).isTrue();
+        long seed = page().seed(bug);
+        Hunt hunt = Hunt.of(bug, true, seed, LIVES, NO_HURRY);
+        assertThat(hunt.caught()).as(name).isPresent();
+        // the drills in processes of their own have tests without bugs
+        if (!(bug.where() instanceof Where.Stores || bug.where() instanceof Where.Power)) {
+            assertThat(UNPLANTED.computeIfAbsent(new Lives(bug.where(), seed, hunt.lives()),
+                    lives -> Hunt.of(bug, false, lives.seed(), lives.count(), NO_HURRY).caught()))
+                    .as("without %s", name).isEmpty();
+        }
     }
 
     @Test
@@ -98,12 +117,8 @@ class MutantsTest {
         table.add(new Hunt(other, 1, 2, Optional.empty()), Mutants.all());
         HuntTable later = HuntTable.in(file, Mutants.all());
         assertThat(later.caught(one)).isTrue();
+        assertThat(later.seed(one)).isEqualTo(3);
         assertThat(later.caught(other)).isFalse();
-    }
-
-    @Test
-    @Tag("long")
-    void where_nothing_is_planted_nothing_is_caught() {
-        assertThat(Hunt.of(named("forgets-requests"), false, 1, 1_000).caught()).isEmpty();
+        assertThat(later.seed(other)).isEqualTo(1);
     }
 }

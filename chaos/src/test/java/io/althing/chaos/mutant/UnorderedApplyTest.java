@@ -48,9 +48,9 @@ class UnorderedApplyTest {
     }
 
     private List<Violation> judged(Optional<Mutant> mutant) throws Exception {
-        Class<?> replica = new MutantLoader(getClass().getClassLoader(), mutant).loadClass(Replica.class.getName());
-        return AuditOracle.judge(AuditObservation.of(Map.of("eu-west", served(replica), "us-east", served(replica)),
-                CheckpointReader.unsigned()));
+        Map<String, TileSource> regions = MutantLoader.with(mutant, Replica.class,
+                replica -> Map.of("eu-west", served(replica), "us-east", served(replica)));
+        return AuditOracle.judge(AuditObservation.of(regions, CheckpointReader.unsigned()));
     }
 
     private TileSource served(Class<?> replica) throws ReflectiveOperationException {
