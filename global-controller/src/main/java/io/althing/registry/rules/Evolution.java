@@ -171,7 +171,10 @@ final class Evolution {
             case Event.RegionRolledBack e -> RolloutEvolution.back(draft, e, at);
             case Event.RegionRecovery e -> RolloutEvolution.part(draft, e.rollout(), e.region(),
                     e, at);
-            case Event.TargetChanged e -> RolloutEvolution.target(draft, e, at);
+            case Event.TargetChanged e -> {
+                StandingEvolution.leaving(draft, e);
+                RolloutEvolution.target(draft, e, at);
+            }
             case Event.ActualReported e -> RolloutEvolution.actual(draft, e, at);
             case Event.RegionCannotServe e -> RolloutEvolution.unservable(draft, e, at);
             case Event.RollbackVoteOpened e -> RolloutEvolution.rollbackVote(draft, e, at);

@@ -1,5 +1,6 @@
 package io.althing.registry.rules.rollback;
 
+import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -24,11 +25,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** Which events change a version's {@link Standing} in a region. It runs after the event's other changes. */
+/** Which events change a version's {@link Standing} in a region. */
 public final class StandingEvolution {
     private StandingEvolution() {}
 
+    /** Runs before the target changes: the versions that it stops naming get the mark of the cause's {@link Terms}. */
+    public static void leaving(Draft draft, Event.TargetChanged e) {
+        if (Terms.of(e.cause()).mark() == Terms.Mark.WITHDRAWN) {
+            draft.get(Table.TARGETS, Table.key(e.model(), e.region())).ifPresent(before -> {
+                ServingTarget after = before.aimed(e.stable(), e.canary(), before.index());
+                Stream.concat(before.stable().stream(), before.canary().map(CanaryShare::version).stream())
+                        .filter(version -> !after.names(version))
+                        .forEach(version -> Standings.withdraw(draft, e.model(), version, List.of(e.region())));
+            });
+        }
+    }
+
+    /** Runs after the event's other changes. */
     public static void apply(Draft draft, Event event, Applied at) {
         switch (event) {
             case Event.ActualReported e ->
@@ -64,6 +79,7 @@ public final class StandingEvolution {
                 Standings.withdraw(draft, e.model(), e.version(), e.regions());
                 Leftovers.stopped(draft, e.model(), e.version(), e.kept().orElseGet(List::of));
             }
+            // the earlier versions too: the next one may have other inputs, and its abort must not bring one of them back
             case Event.ServingStopped e ->
                 e.regions().forEach(region -> draft.all(Table.SERVED, Table.key(e.model(), region) + "/")
                         .forEach(served -> Standings.withdraw(draft, e.model(), served.version(), List.of(region))));
