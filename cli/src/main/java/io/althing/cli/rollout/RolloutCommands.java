@@ -341,6 +341,7 @@ public final class RolloutCommands {
     }
 
     @Command(description = "End a rollout and return to the version before; a region without one serves nothing."
+            + " One that is rolling back no longer escalates."
             + Withdrawal.CODES)
     int abort(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason)
