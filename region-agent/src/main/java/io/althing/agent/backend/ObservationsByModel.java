@@ -82,6 +82,11 @@ public final class ObservationsByModel implements Observations {
     }
 
     @Override
+    public void gate(ModelName model, Set<String> metrics) {
+        of(model).gate(model, metrics);
+    }
+
+    @Override
     public void agreeWithin(ModelName model, Agreement rule) {
         of(model).agreeWithin(model, rule);
     }
