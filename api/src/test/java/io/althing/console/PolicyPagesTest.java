@@ -129,7 +129,7 @@ class PolicyPagesTest {
                 .read(new Consistency.Local(),
                         state -> PolicyCheck.of(state, Optional.empty(), text, reading, new StoredPolicies()))
                 .join().value().faults())
-                .anyMatch(fault -> fault.line() == 2 && fault.words().contains("eu-west is listed in no wave"));
+                .anyMatch(fault -> fault.line() == 2 && fault.words().startsWith("spec.waves (eu-west): "));
     }
 
     @Test

@@ -16,8 +16,8 @@ public final class KeyLayout {
     public static final byte[] FORMAT = "mformat".getBytes(StandardCharsets.US_ASCII);
     /** The applied index at the latest migration, 8 bytes; absent for none. */
     public static final byte[] MIGRATED = "mmigrated".getBytes(StandardCharsets.US_ASCII);
-    public static final byte[] ROWS = {'s'};
-    public static final byte[] BASELINE = {'b'};
+    public static final byte[] ROWS = "s".getBytes(StandardCharsets.US_ASCII);
+    public static final byte[] BASELINE = "b".getBytes(StandardCharsets.US_ASCII);
 
     private KeyLayout() {}
 
