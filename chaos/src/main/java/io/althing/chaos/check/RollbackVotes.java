@@ -60,10 +60,11 @@ final class RollbackVotes implements Checker {
     /** A history lacks abstentions, silence, evidence and its bound, which a tally does not read. */
     private static RollbackVote.Counts counts(Act settled) {
         return new RollbackVote.Counts(number(settled, "rollbackVotes"), number(settled, "keepVotes"), 0, 0,
-                number(settled, "needed"), Optional.empty(),
-                settled.fact("rule").equals("combined-evidence")
-                        ? new Cause.CombinedEvidence(BigDecimal.ONE)
-                        : new Cause.Text(settled.fact("rule")));
+                number(settled, "needed"), Optional.empty(), switch (settled.fact("rule")) {
+                    case "combined-evidence" -> new Cause.CombinedEvidence(BigDecimal.ONE);
+                    case "veto" -> new Cause.Veto(new Region(settled.fact("vetoOf")));
+                    default -> new Cause.Text(settled.fact("rule"));
+                });
     }
 
     private static String constant(Act act, String fact) {

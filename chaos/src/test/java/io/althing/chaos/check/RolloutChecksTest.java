@@ -163,7 +163,7 @@ class RolloutChecksTest {
         assertThat(List.of("eu", "us")).map(region -> of("rollbackVotes", new RolloutRuns()
                 .act(1, "vote-cast", Map.of("rollbackVote", "b", "region", region, "choice", "keep"))
                 .act(2, "rollback-vote-settled", Map.of("rollbackVote", "b", "result", "keep", "rule",
-                        "veto of eu, which votes to keep the version", "rollbackVotes", "0", "keepVotes", "1",
+                        "veto", "vetoOf", "eu", "rollbackVotes", "0", "keepVotes", "1",
                         "needed", "2"))))
                 .containsExactly(Standing.HELD, Standing.BROKEN);
     }
