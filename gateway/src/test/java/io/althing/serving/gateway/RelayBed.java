@@ -53,6 +53,8 @@ final class RelayBed implements AutoCloseable {
     static final String ROW = json("{'inputs':[{'name':'x','datatype':'FP32','shape':[1,1],'data':[1]}]}");
     static final String ANSWER = json("{'outputs':[{'name':'y','datatype':'BYTES','shape':[1],'data':['süß']}]}");
     static final String BROKEN = "[broken]";
+    /** Fixed, as for every server that streams. For a server of tensors the gateway would try fewer, down to one, which a stream would keep. */
+    private static final OptionalInt AT_ONCE = OptionalInt.of(64);
 
     final Vertx vertx = EventLoops.start();
     /** Requests for an answer; the server answers all others itself. */
@@ -103,7 +105,7 @@ final class RelayBed implements AutoCloseable {
     void install(VersionId version, Duration timeout, Credentials credentials, ServerProcess process)
             throws ModelLoadException {
         var endpoint = new Endpoint(Protocol.OIP, server, Optional.empty(), false, credentials,
-                timeout, OptionalInt.empty(), Endpoint.USUAL_LOADING, process);
+                timeout, AT_ONCE, Endpoint.USUAL_LOADING, process);
         gateway.install(DIGITS, version, ModelSchema.UNKNOWN, new TensorConnector(OipDialect::new).connect(endpoint,
                 new WantedVersion(DIGITS, version, Path.of("none"), ModelSchema.UNKNOWN)));
     }
