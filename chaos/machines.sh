@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Follows docs/MACHINES.md with real processes on 127.0.0.1 while users ask the models. Needs curl and python3.
+# Follows docs/operate/machines.md with real processes on 127.0.0.1 while users ask the models. Needs curl and python3.
 #   machines.sh replace [PORT]   replaces all three machines, and damages a file
 #   machines.sh regions [PORT]   loses a region in a rollout, replaces its machine, opens a fourth region
 #   machines.sh retire  [PORT]   adds a node, drains a region and removes it

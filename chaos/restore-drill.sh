@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the commands of docs/BACKUP.md, read from the page, on three real regions on 127.0.0.1: backup, restore on other ports and
+# Runs the commands of docs/operate/backup.md, read from the page, on three real regions on 127.0.0.1: backup, restore on other ports and
 # paths, then the loss of two regions. Only addresses and the names of nodes to start are replaced. Needs curl, jq and openssl.
 #
 #   chaos/restore-drill.sh [both|restore|recover [MIB_OF_MODELS [FIRST_PORT]]]
@@ -40,7 +40,7 @@ await() {
 # Runs the page's command that begins so. 10.A.B.1:7700 becomes the port FIRST_PORT + 100 A + 10 B.
 page() {
   local line
-  line=$(sed -e ':a' -e '/\\$/{N;s/\\\n *//;ba' -e '}' -e 's/^ *//' "$project/docs/BACKUP.md" | grep "^althing $1")
+  line=$(sed -e ':a' -e '/\\$/{N;s/\\\n *//;ba' -e '}' -e 's/^ *//' "$project/docs/operate/backup.md" | grep "^althing $1")
   while [[ $line =~ 10\.([0-9])\.([0-9])\.1:7700 ]]; do
     line=${line/"${BASH_REMATCH[0]}"/127.0.0.1:$((base + 100 * BASH_REMATCH[1] + 10 * BASH_REMATCH[2]))}
   done

@@ -1,4 +1,4 @@
-# Three regions on one machine, to try Althing. See docs/CONTAINERS.md.
+# Three regions on one machine, to try Althing. See docs/operate/containers.md.
 # All containers share the volume `town`, with every key: do not run production this way.
 # The gateways speak plain HTTP: they are published on 127.0.0.1 only.
 name: althing

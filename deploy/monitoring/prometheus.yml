@@ -1,4 +1,4 @@
-# A Prometheus on a machine of a cluster made as INSTALL.md says; regions of `althing up` have their API at 7700 and the agent at 7707. Make a token for it: althing token issue prometheus (it needs no role).
+# A Prometheus on a machine of a cluster made as docs/operate/install.md says; regions of `althing up` have their API at 7700 and the agent at 7707. Make a token for it: althing token issue prometheus (it needs no role).
 global: {evaluation_interval: 15s}
 rule_files: [alerts.yml]
 scrape_configs:

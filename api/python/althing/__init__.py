@@ -1,4 +1,4 @@
-"""A client of an Althing cluster. docs/PYTHON.md is its manual; begin with `Client`."""
+"""A client of an Althing cluster. docs/reference/python.md is its manual; begin with `Client`."""
 
 from ._client import Client
 from ._errors import (

@@ -140,7 +140,7 @@ def _settle_width(output: Json, lengths: tuple[int, ...], schema: Json, own: Jso
         raise InvalidInput(f"{words}; give the true width in schema=")
     warnings.warn(
         f"{words}. If they lack columns of the answer, the rollout will fail. If the file declares a wrong width, a later"
-        " version with another width is not refused; see docs/ONNX.md",
+        " version with another width is not refused; see docs/guides/onnx.md",
         stacklevel=4,
     )
 

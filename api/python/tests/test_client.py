@@ -1,4 +1,4 @@
-"""The promises of docs/PYTHON.md, against the local cluster that ALTHING_TARGET names. LocalClusterTest runs this."""
+"""The promises of docs/reference/python.md, against the local cluster that ALTHING_TARGET names. LocalClusterTest runs this."""
 
 import array
 import contextlib

@@ -1,4 +1,4 @@
-# See docs/CONTAINERS.md.
+# See docs/operate/containers.md.
 
 # The name with which those of `althing cluster secrets` begin. Default: the release's name.
 secret: ""

@@ -46,6 +46,6 @@ final class LastTokens {
                 .map(actor -> "this is the only token of '" + actor.id() + "', without which "
                         + actor.region().map(region -> "no rollout or rollback reaches " + region)
                                 .orElse("nodes copy no files and cosign nothing")
-                        + "; first add its successor (docs/SECRETS.md#replace-an-initial-token)");
+                        + "; first add its successor (docs/operate/secrets.md#replace-an-initial-token)");
     }
 }

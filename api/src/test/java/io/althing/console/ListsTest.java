@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** "Models" and "Rollouts", as CONSOLE.md describes them. */
+/** "Models" and "Rollouts", as docs/guides/console.md describes them. */
 class ListsTest {
     private static final String FIRST = id(999);
     private static final Pattern LINE = Pattern.compile("<tr><td><a href=\"/console/\\w+/([^\"]+)\"");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The history of policy sets and the editor, as CONSOLE.md describes them. */
+/** The history of policy sets and the editor, as docs/guides/console.md describes them. */
 class PolicyPagesTest {
     private static final Blob TEXT = Blob.of("text".getBytes(StandardCharsets.UTF_8));
 

@@ -48,7 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who gets which certificate from a node with {@code api.certificateFor}, as CERTIFICATES.md says. */
+/** Who gets which certificate from a node with {@code api.certificateFor}, as docs/operate/certificates.md says. */
 class PublicCertificateTest {
     private static final String HOST = "registry.example.com";
 

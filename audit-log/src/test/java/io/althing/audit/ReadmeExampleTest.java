@@ -14,15 +14,15 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of docs/AUDIT.md is compiled and run as it stands there. */
+/** The example of docs/guides/audit.md is compiled and run as it stands there. */
 class ReadmeExampleTest {
     private static final String FENCE = "```";
 
     private static String example() throws IOException {
-        Path here = Path.of("docs", "AUDIT.md");
+        Path here = Path.of("docs", "guides", "audit.md");
         String page = Files.readString(Files.exists(here) ? here : Path.of("..").resolve(here));
         int start = page.indexOf(FENCE + "java\n");
-        assertThat(start).as("a java example in docs/AUDIT.md").isNotNegative();
+        assertThat(start).as("a java example in docs/guides/audit.md").isNotNegative();
         int code = start + (FENCE + "java\n").length();
         return page.substring(code, page.indexOf(FENCE, code));
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** The map in ARCHITECTURE.md shows every package, and the developers' pages name only code that exists. */
 class MapTest {
     private static final Pattern FOR_DEVELOPERS = Pattern.compile(
-            "(ARCHITECTURE|CONTRIBUTING|SECURITY|docs/(DESIGN|GLOSSARY|BENCHMARKS|DRILLS|testing/\\w+))\\.md");
+            "(ARCHITECTURE|CONTRIBUTING|SECURITY|docs/(start/concepts|develop/[\\w-]+))\\.md");
     private static final Pattern PACKAGE = Pattern.compile("io\\.althing(\\.[a-z]+)+");
     /** Such as {@code Registry}, {@code @CommandRule}, {@code Applier.Application} or {@code Registry.apply(state, proposal)}. */
     private static final Pattern TYPE = Pattern.compile("@?([A-Z]\\w*[a-z]\\w*)(?:[.#](\\w+)(?:\\(.*\\))?)?");

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code althing logs}, as COMMANDS.md describes it. */
+/** {@code althing logs}, as docs/reference/commands.md describes it. */
 class LogsCommandTest extends AlthingSetUp {
     private Path append(String source, String text) throws IOException {
         Path file = dir.resolve(source + ".log");

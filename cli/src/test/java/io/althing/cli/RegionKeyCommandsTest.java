@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands by which docs/SECRETS.md makes a region's new key, with a temporary directory for /etc/althing. */
+/** The commands by which docs/operate/secrets.md makes a region's new key, with a temporary directory for /etc/althing. */
 @EnabledOnOs(OS.LINUX)
 class RegionKeyCommandsTest {
     @Test
@@ -17,7 +17,8 @@ class RegionKeyCommandsTest {
         Path key = Files.createDirectories(dir.resolve("town/keys")).resolve("eu-west.key");
         Files.writeString(key, "of eu-west");
         Files.writeString(dir.resolve("new.key"), "of us-east");
-        String commands = Files.readString(Path.of("../docs/SECRETS.md")).split("## Replace a region's key", -1)[1]
+        String commands = Files.readString(Path.of("../docs/operate/secrets.md")).split("## Replace a region's key",
+                -1)[1]
                 .split("```", -1)[1];
 
         new ProcessBuilder("bash", "-c", "althing() { return 2; }\n" + commands.replace("/etc/althing", "."))

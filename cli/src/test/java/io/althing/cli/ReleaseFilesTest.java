@@ -28,7 +28,8 @@ class ReleaseFilesTest {
         assertThat(read("deploy/helm/althing/Chart.yaml")).contains("appVersion: \"" + version + "\"");
         assertThat(read("api/python/pyproject.toml")).contains("\nversion = \"" + version + "\"");
         assertThat(read("CHANGELOG.md")).contains("\n## " + version + "\n");
-        for (String page : List.of("README.md", "CONTRIBUTING.md", "docs/INSTALL.md", "docs/UPGRADES.md")) {
+        for (String page : List.of("README.md", "CONTRIBUTING.md", "docs/operate/install.md",
+                "docs/operate/upgrades.md")) {
             assertThat(Pattern.compile("althing-(\\d+\\.\\d+\\.\\d+)").matcher(read(page)).results()
                     .map(found -> found.group(1))).as(page).containsOnly(version);
         }
@@ -37,7 +38,8 @@ class ReleaseFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"node", "agent"})
     void a_service_is_not_restarted_after_the_exit_codes_that_need_a_person(String role) throws IOException {
-        String sentence = read("docs/EXIT-CODES.md").split("Do not restart automatically after ", 2)[1].split(":",
+        String sentence = read("docs/reference/exit-codes.md").split("Do not restart automatically after ", 2)[1].split(
+                ":",
                 2)[0];
         assertThat(read("deploy/systemd/althing-" + role + ".service"))
                 .contains("RestartPreventExitStatus=" + sentence.replaceAll("\\D+", " ") + "\n");

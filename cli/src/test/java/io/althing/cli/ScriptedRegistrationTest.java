@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code model create --if-missing} and {@code version register --wait}, as COMMANDS.md describes them. */
+/** {@code model create --if-missing} and {@code version register --wait}, as docs/reference/commands.md describes them. */
 class ScriptedRegistrationTest {
     private static final String VERSION = "GET /v1/models/m/versions/v1";
     private static final String UPLOAD = "PUT /v1/artifacts/" + Sha256.of("weights");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands by which docs/CERTIFICATES.md adds an authority to Java's, with a temporary directory for /etc/althing. */
+/** The commands by which docs/operate/certificates.md adds an authority to Java's, with a temporary directory for /etc/althing. */
 @EnabledOnOs(OS.LINUX)
 class TrustStoreCommandsTest {
     @Test
@@ -19,7 +19,8 @@ class TrustStoreCommandsTest {
         Path java = Path.of(System.getProperty("java.home"));
         KeyStore usual = KeyStore.getInstance(java.resolve("lib/security/cacerts").toFile(), (char[]) null);
         Files.write(dir.resolve("authority.pem"), usual.getCertificate(usual.aliases().nextElement()).getEncoded());
-        String commands = Files.readString(Path.of("../docs/CERTIFICATES.md")).split("## Java's trust store", -1)[1]
+        String commands = Files.readString(Path.of("../docs/operate/certificates.md")).split("## Java's trust store",
+                -1)[1]
                 .split("```", -1)[1];
         ProcessBuilder bash = new ProcessBuilder("bash", "-c", "umask 077" + commands.replace("/etc/althing", "new"))
                 .directory(dir.toFile())

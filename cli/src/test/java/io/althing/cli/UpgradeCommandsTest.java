@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands by which docs/UPGRADES.md installs a build, with a temporary directory for /opt. A build is one file that holds its name. */
+/** The commands by which docs/operate/upgrades.md installs a build, with a temporary directory for /opt. A build is one file that holds its name. */
 @EnabledOnOs(OS.LINUX)
 class UpgradeCommandsTest {
     private static final String RELEASE = Build.NAME.replace(' ', '-');
@@ -41,7 +41,8 @@ class UpgradeCommandsTest {
     }
 
     private static String commands(int block) throws IOException {
-        return Files.readString(Path.of("../docs/UPGRADES.md")).split("```", -1)[2 * block + 1].replace("/opt", "$PWD")
+        return Files.readString(Path.of("../docs/operate/upgrades.md")).split("```", -1)[2 * block + 1]
+                .replace("/opt", "$PWD")
                 .replace("/usr/local/bin", "$PWD/bin");
     }
 

@@ -24,7 +24,7 @@ public final class Unreached {
         return causes(failure).filter(CertPathBuilderException.class::isInstance).findAny()
                 .map(cause -> "its certificate is by an authority that is not trusted here. For a node, use the"
                         + " cluster's current endpoints.json and ca/authorities.pem (--target); for another server,"
-                        + " add its authority to Java's trust store (docs/CERTIFICATES.md)");
+                        + " add its authority to Java's trust store (docs/operate/certificates.md)");
     }
 
     static boolean neverSent(IOException failure) {

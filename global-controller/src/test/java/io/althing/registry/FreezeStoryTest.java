@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What "Freeze" in ROLLOUTS.md promises. */
+/** What "Freeze" in docs/explain/rollouts.md promises. */
 class FreezeStoryTest {
     private static final Instant MONDAY = Town.NOON.plus(Duration.ofDays(3));
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The promises of docs/LINEAGE.md. */
+/** The promises of docs/guides/lineage.md. */
 public class LineageStoryTest {
     private static final Dependency CLICKS = new Dependency("clicks:12");
     private static final ModelName RANKER = new ModelName("ranker");

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What docs/REGIONS.md promises, at awkward moments. */
+/** What docs/operate/regions.md promises, at awkward moments. */
 class RegionMomentsTest {
     private final Town town = Town.serving(p -> p, g -> lostAfter(300_000));
 

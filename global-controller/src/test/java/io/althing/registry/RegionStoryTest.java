@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What docs/REGIONS.md promises. */
+/** What docs/operate/regions.md promises. */
 class RegionStoryTest {
     private static final Region SA = new Region("sa-east");
 

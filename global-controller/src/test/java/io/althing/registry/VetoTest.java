@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A region with a veto keeps the version by its own vote; see {@code spec.rollbackVote.veto} in POLICIES.md. */
+/** A region with a veto keeps the version by its own vote; see {@code spec.rollbackVote.veto} in docs/reference/policy.md. */
 class VetoTest {
     private static GlobalPolicy vetoOfEu(GlobalPolicy g) {
         GlobalPolicy.RollbackVoteRules v = g.rollbackVote();

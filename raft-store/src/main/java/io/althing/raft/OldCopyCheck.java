@@ -145,7 +145,7 @@ final class OldCopyCheck {
                 + what
                 + ". The node has forgotten votes or writes that it acknowledged, so it must not take part. Put its newest data back in "
                 + config.dataDir() + ", or run: althing cluster replace " + self
-                + " --with NODE@HOST:PORT (docs/MACHINES.md)";
+                + " --with NODE@HOST:PORT (docs/operate/machines.md)";
         book.refuse(why);
         store();
         refusal.complete(why);

@@ -1,6 +1,5 @@
 package io.althing.raft;
 
-import java.util.zip.CRC32C;
 import io.althing.files.DurableFiles;
 import io.althing.raft.formation.StartRefused;
 import io.althing.raft.proto.Progress;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /**
  * How far this node and the others have come, kept in a file: a CRC-32C, then a {@link Progress}. A node tells only what no crash can take from it, so
@@ -35,7 +35,7 @@ final class ProgressBook {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
         if (bytes.remaining() < Integer.BYTES || bytes.getInt() != checksum(bytes.slice())) {
             throw new StartRefused(StartRefused.Kind.DAMAGED,
-                    file + " is damaged. Check the disk, then replace this node: althing cluster replace (docs/MACHINES.md)");
+                    file + " is damaged. Check the disk, then replace this node: althing cluster replace (docs/operate/machines.md)");
         }
         return Progress.parseFrom(bytes);
     }

@@ -24,7 +24,8 @@ class PolicyPagesTest {
     private static final Pattern ROW = Pattern.compile("^\\| `([a-zA-Z.\\[\\]]+)` ", Pattern.MULTILINE);
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/POLICIES.md", "docs/RECIPES.md", "docs/GITOPS.md"})
+    @ValueSource(strings = {"README.md", "docs/reference/policy.md", "docs/guides/policies.md",
+            "docs/guides/gitops.md"})
     void every_policy_on_a_page_is_valid(String page) throws IOException {
         List<String> examples = EXAMPLE.matcher(Files.readString(PAGES.resolve(page))).results()
                 .map(found -> found.group(1) == null ? found.group(2) : found.group(1)).toList();
@@ -41,14 +42,15 @@ class PolicyPagesTest {
     @Test
     void a_recipe_with_its_own_metrics_still_judges_errors_and_latency() throws IOException {
         assertThat(
-                EXAMPLE.matcher(Files.readString(PAGES.resolve("docs/RECIPES.md"))).results().map(MatchResult::group))
+                EXAMPLE.matcher(Files.readString(PAGES.resolve("docs/guides/policies.md"))).results()
+                        .map(MatchResult::group))
                 .filteredOn(recipe -> recipe.contains("metrics:")).isNotEmpty()
                 .allSatisfy(recipe -> assertThat(recipe).contains("name: error_rate", "name: latency_p95"));
     }
 
     @Test
     void the_page_lists_every_field_of_the_schemas() throws IOException {
-        var listed = new TreeSet<>(ROW.matcher(Files.readString(PAGES.resolve("docs/POLICIES.md"))).results()
+        var listed = new TreeSet<>(ROW.matcher(Files.readString(PAGES.resolve("docs/reference/policy.md"))).results()
                 .map((MatchResult row) -> row.group(1)).toList());
         var missing = new TreeSet<String>();
         for (PolicySchema schema : List.of(PolicySchema.region(), PolicySchema.global(),
@@ -86,7 +88,7 @@ class PolicyPagesTest {
             "monitoring: {duration: 1h}",
             "gates: {requires: [{region: us-east}], windows: [{kind: deny, schedule: '0 18 * * 5', duration: 1h}]}"})
     void the_defaults_within_a_part_are_shown_and_are_those_of_the_page(String part) throws IOException {
-        String page = Files.readString(PAGES.resolve("docs/POLICIES.md"));
+        String page = Files.readString(PAGES.resolve("docs/reference/policy.md"));
         String group = "spec." + part.substring(0, part.indexOf(':'));
         assertThat(region(HEAD + "spec: {" + part + "}").effective().lines())
                 .filteredOn(line -> line.origin() == EffectivePolicy.Origin.DEFAULT && !line.value().equals("[]"))

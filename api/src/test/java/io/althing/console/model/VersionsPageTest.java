@@ -40,7 +40,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A version's page and the comparison of two, as CONSOLE.md describes them. */
+/** A version's page and the comparison of two, as docs/guides/console.md describes them. */
 class VersionsPageTest {
     @AutoClose
     private TestRegion region;

@@ -74,7 +74,7 @@ final class SegmentStory {
                 Papers.version(MAIN, plain.version()).artifacts(), plain.ioSchema(), lineage, plain.metrics());
     }
 
-    /** Tells which promises of SEGMENTS.md the state after an accepted command breaks. */
+    /** Tells which promises of docs/guides/segments.md the state after an accepted command breaks. */
     static void check(RegistryState state, Command command, BiConsumer<String, String> broken) {
         if (Segment.heldBy(state, OWN).isEmpty()) {
             return;

@@ -15,7 +15,7 @@ final class HuntTable {
     private static final String HEAD = """
             # Planted bugs and what caught them
 
-            Written by `./althing chaos mutants --again --keep docs/testing/MUTANTS.md`, which begins each hunt at the seed of its row.
+            Written by `./althing chaos mutants --again --keep docs/develop/mutants.md`, which begins each hunt at the seed of its row.
             `MutantsTest` hunts from that seed too, so write the table again when a change makes it slow.
             To repeat a row, run `./althing chaos mutants --only NAME --seed SEED`.
             A row with **nothing** needs a longer hunt, or, with 0 lives, a first one; `MutantsTest` skips it until it has a seed.

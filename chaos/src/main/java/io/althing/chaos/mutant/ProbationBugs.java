@@ -5,7 +5,7 @@ import static io.althing.chaos.mutant.Mutants.woven;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
 
-/** Bugs in what docs/PROBATION.md promises, and in the check that a version is well now. */
+/** Bugs in what docs/guides/probation.md promises, and in the check that a version is well now. */
 final class ProbationBugs {
     private ProbationBugs() {}
 

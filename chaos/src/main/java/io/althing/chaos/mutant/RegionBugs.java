@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import net.bytebuddy.dynamic.DynamicType;
 
-/** Bugs in what docs/REGIONS.md promises. Those of the controller and the agent are hunted in simulated lives. */
+/** Bugs in what docs/operate/regions.md promises. Those of the controller and the agent are hunted in simulated lives. */
 final class RegionBugs {
     private static final String RULES = "io.althing.registry.rules.";
 

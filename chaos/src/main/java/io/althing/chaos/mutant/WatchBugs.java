@@ -5,7 +5,7 @@ import static io.althing.chaos.mutant.Mutants.woven;
 import java.util.List;
 import net.bytebuddy.asm.Advice;
 
-/** Bugs in what docs/WATCH.md promises. */
+/** Bugs in what docs/guides/watch.md promises. */
 @SuppressWarnings("UnusedVariable") // the method that an advice is woven into reads what it assigns
 final class WatchBugs {
     private static final String WATCH = "io.althing.watch.";

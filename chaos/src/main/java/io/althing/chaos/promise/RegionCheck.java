@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** What docs/REGIONS.md promises, by the log's events alone. One thread. */
+/** What docs/operate/regions.md promises, by the log's events alone. One thread. */
 public final class RegionCheck {
     private static final String HELD = "a-region-is-held-until-released";
     private static final String ABSENT = "an-absent-region-counts-nowhere";

@@ -79,7 +79,7 @@ final class StableUsersStay implements Promise {
         }));
     }
 
-    /** A quarantined version that only the holdback gets is no rollback target (docs/ROLLBACKS.md). */
+    /** A quarantined version that only the holdback gets is no rollback target (docs/explain/rollbacks.md). */
     private static boolean quarantinedHoldback(Moment moment, Rollout rollout, Region region, VersionId stable) {
         return moment.past().target(rollout.model(), region).flatMap(ServingTarget::canary)
                 .flatMap(share -> moment.past().part(share.rollout(), region))

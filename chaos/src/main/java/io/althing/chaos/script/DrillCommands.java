@@ -95,7 +95,7 @@ public final class DrillCommands {
         @Option(names = "--out", defaultValue = "chaos/drill", paramLabel = "DIR", description = "where reports and clusters go (default: ${DEFAULT-VALUE})")
         private Path out = Path.of("");
 
-        @Option(names = "--target", paramLabel = "CONFIG", description = "run it on a cluster of your own: a YAML file with its nodes, see docs/DRILLS.md")
+        @Option(names = "--target", paramLabel = "CONFIG", description = "run it on a cluster of your own: a YAML file with its nodes, see docs/develop/drills.md")
         private Optional<Path> target = Optional.empty();
 
         @Option(names = "--dangerous", description = "allow faults that hurt a cluster of your own: kills, pauses, cuts")

@@ -73,7 +73,7 @@ final class Account {
             this.share = share;
         }
 
-        /** The share of users that stable turned away waits to be counted on the canary's side, too (docs/COUNTING.md). */
+        /** The share of users that stable turned away waits to be counted on the canary's side, too (docs/explain/statistics.md). */
         private long due() {
             return counted - counted * turnedAwayByStable / Math.max(1, users - canary);
         }

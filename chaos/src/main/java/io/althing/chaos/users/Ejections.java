@@ -5,7 +5,7 @@ import io.althing.chaos.sim.time.Agenda;
 
 /**
  * A canary is ejected after five failures in a row, and not by those where the stable version fails the same request or fails often at that moment
- * (docs/GATEWAY.md). Often is taken to be most of its last ten requests. Knows the answers' headers and nothing else. One thread.
+ * (docs/guides/gateway.md). Often is taken to be most of its last ten requests. Knows the answers' headers and nothing else. One thread.
  */
 final class Ejections {
     private static final int IN_A_ROW = 5;

@@ -3,7 +3,7 @@ package io.althing.chaos.users;
 import io.althing.chaos.sim.time.Dice;
 import java.util.List;
 
-/** Policy files as POLICIES.md has them, with short times: what counts is how many users come and how often they are checked, not minutes. */
+/** Policy files as docs/reference/policy.md has them, with short times: what counts is how many users come and how often they are checked, not minutes. */
 final class Policies {
     private static final String HEAD = """
             apiVersion: althing.io/v1

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Holds the page on rollouts to the code: its tables are what happens in the stories and on a long random walk. */
 @Tag("long")
 class RolloutPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "ROLLOUTS.md");
+    private static final Path PAGE = Path.of("..", "docs", "explain", "rollouts.md");
     private static final int LIVES = 240;
     private static final int COMMANDS = 1_000;
     private static final List<String> STORIES = List.of("RolloutStoryTest", "RollbackStoryTest",

@@ -75,7 +75,7 @@ class MutantsTest {
     }
 
     private static HuntTable page() throws IOException {
-        return HuntTable.in(Optional.of(Path.of("..", "docs", "testing", "MUTANTS.md")), Mutants.all());
+        return HuntTable.in(Optional.of(Path.of("..", "docs", "develop", "mutants.md")), Mutants.all());
     }
 
     static List<String> bugs() {
@@ -88,7 +88,7 @@ class MutantsTest {
     void a_planted_bug_is_caught_in_a_life_that_is_well_without_it(String name) throws IOException {
         Mutant bug = named(name);
         assumeThat(bug.missing()).as("what this machine lacks").isEmpty();
-        assumeThat(page().caught(bug)).as("MUTANTS.md has a seed for %s", name).isTrue();
+        assumeThat(page().caught(bug)).as("docs/develop/mutants.md has a seed for %s", name).isTrue();
         long seed = page().seed(bug);
         Hunt hunt = Hunt.of(bug, true, seed, LIVES, NO_HURRY);
         assertThat(hunt.caught()).as(name).isPresent();

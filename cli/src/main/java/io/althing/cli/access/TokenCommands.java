@@ -140,7 +140,7 @@ public final class TokenCommands {
         }
         if (good.stream().anyMatch(Held::unknownToNodes)) {
             cluster.progress("Agents refuse it within ten seconds. Give one that used it a new token:"
-                    + " docs/SECRETS.md#token-files");
+                    + " docs/operate/secrets.md#token-files");
         }
         List<String> holders = found.stream().map(Held::holder).distinct().toList();
         String whose = holders.size() > 1 ? String.join(", ", holders) : which;

@@ -145,7 +145,7 @@ final class RestoreOptions {
                           1. Unless this is a rehearsal, stop every old node for good. Leave the agents running.
                           2. Copy each of %1$s/machines/ to its machine, whole, and start there: althing node --config node.json
                           3. %3$s: althing agent --config agent.json
-                             Keep each old agent's data until a new node has its journal (docs/BACKUP.md): it may hold rollbacks.
+                             Keep each old agent's data until a new node has its journal (docs/operate/backup.md): it may hold rollbacks.
                           4. althing status --target %1$s/endpoints.json"""
                         .formatted(directory, mayBeMissing,
                                 newSecrets

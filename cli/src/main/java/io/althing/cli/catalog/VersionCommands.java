@@ -239,7 +239,7 @@ public final class VersionCommands {
         RegisteredModel.warning(schemas.registered()).ifPresent(cluster::progress);
         if (about.tried(file) && about.examples.isEmpty()) {
             cluster.progress("warning: without --examples nothing checks that " + file + " answers as the library that"
-                    + " trained it. Exporters get some settings wrong; docs/ONNX.md lists them and has a recipe");
+                    + " trained it. Exporters get some settings wrong; docs/guides/onnx.md lists them and has a recipe");
         }
         Optional.ofNullable(files.get(ReferenceBlob.NAME)).filter(_ -> about.profile.isPresent())
                 .map(profile -> json(profile.file()).path("sketches").findValuesAsText("name"))

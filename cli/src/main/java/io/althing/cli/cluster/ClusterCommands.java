@@ -95,7 +95,7 @@ public final class ClusterCommands {
             }
             if (lacksCosigner(cluster, members, region, left)) {
                 cluster.progress("warning: no node that answers cosigns the audit log for " + region
-                        + ". Give one keys/" + region + ".cosigner.key as `audit.cosigner`; see docs/AUDIT.md");
+                        + ". Give one keys/" + region + ".cosigner.key as `audit.cosigner`; see docs/guides/audit.md");
             }
             moveAddresses(cluster, gone.get(), runningFirst(members, left));
         }

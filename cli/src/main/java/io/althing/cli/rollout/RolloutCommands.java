@@ -286,7 +286,7 @@ public final class RolloutCommands {
         }
         try {
             RolloutShares.read(client, paused.value()).ordered().forEach(step -> cluster.progress("warning: " + step
-                    + ". Only taking the version back prevents that, and may affect other regions; see docs/ROLLBACKS.md"));
+                    + ". Only taking the version back prevents that, and may affect other regions; see docs/explain/rollbacks.md"));
         } catch (UserError unanswered) {
             cluster.progress("warning: it could not be read whether a region still carries out a step that was ordered"
                     + " before; `althing region list` shows what is not confirmed");
@@ -379,7 +379,7 @@ public final class RolloutCommands {
             } catch (ApiProblemException e) {
                 if (e.problem().rule().equals("not-awaiting-approval")) {
                     throw e.saying(e.problem().detail() + ", so it is too late to approve or reject it."
-                            + " If users have the version, only an operator can take it back; see docs/ROLLBACKS.md");
+                            + " If users have the version, only an operator can take it back; see docs/explain/rollbacks.md");
                 }
                 if (!e.problem().type().equals("stale-revision")) {
                     throw e;

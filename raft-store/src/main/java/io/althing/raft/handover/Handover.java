@@ -111,7 +111,8 @@ public final class Handover {
                     : Optional.empty();
         } catch (IOException e) {
             throw new StartRefused(StartRefused.Kind.DAMAGED, "the snapshot " + dir + " is damaged (" + e.getMessage()
-                    + "). Check the disk, then replace this node: althing cluster replace (docs/MACHINES.md)", e);
+                    + "). Check the disk, then replace this node: althing cluster replace (docs/operate/machines.md)",
+                    e);
         }
         if (ahead.isPresent()) {
             state.loadSnapshot(ahead.get());
@@ -204,13 +205,14 @@ public final class Handover {
                     "node '" + config.self().node() + "' has applied the log up to entry " + own.getApplied()
                             + " by older rules, and " + by.node() + " has gone on from entry " + at
                             + " without it. Replace it: althing cluster replace " + config.self().node()
-                            + " --with NODE@HOST:PORT (docs/UPGRADES.md)");
+                            + " --with NODE@HOST:PORT (docs/operate/upgrades.md)");
         }
     }
 
     private void pause(Standing own, String why) throws InterruptedException {
         if (news.says(why)) {
-            LOG.info("{} waits for the hand-over from rules {} to {}{}: {} (docs/UPGRADES.md)", config.self().node(),
+            LOG.info("{} waits for the hand-over from rules {} to {}{}: {} (docs/operate/upgrades.md)",
+                    config.self().node(),
                     own.getRules(), rules, own.getSealed() ? "" : ", and has changed nothing", why);
         }
         Thread.sleep(BETWEEN_ROUNDS);

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The field {@code kubernetes} of an entry in {@code backends}; docs/AGENT.md has the fields.
+ * The field {@code kubernetes} of an entry in {@code backends}; docs/reference/agent.md has the fields.
  *
  * @param route empty where the agent's own gateway splits the traffic
  * @param files where pods reach this agent to fetch a version's files

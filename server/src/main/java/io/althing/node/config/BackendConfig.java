@@ -25,7 +25,7 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * An entry of {@code backends} in the agent's configuration; docs/AGENT.md has the fields.
+ * An entry of {@code backends} in the agent's configuration; docs/reference/agent.md has the fields.
  *
  * @param models names, or prefixes followed by {@code *}
  * @param tags {@code KEY} or {@code KEY=VALUE}; a model with one of them is selected, too

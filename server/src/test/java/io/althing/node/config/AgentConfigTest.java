@@ -142,7 +142,8 @@ class AgentConfigTest {
     @Test
     void the_examples_for_argo_rollouts_and_for_queries_are_read() throws Exception {
         String entry = Files.readString(Path.of("../docs/guides/argo-flagger.md")).split("```(yaml)?", 3)[1];
-        String queries = Files.readString(Path.of("../docs/METRICS.md")).split("```yaml\n(?=  queries)", 2)[1]
+        String queries = Files.readString(Path.of("../docs/guides/metric-sources.md")).split("```yaml\n(?=  queries)",
+                2)[1]
                 .split("```", 2)[0];
         BackendConfig read = read(GOOD + entry + queries.indent(4)).entries().getFirst();
         assertThat(read.verdicts().orElseThrow().token()).isEqualTo(dir.resolve("verdicts.token"));
