@@ -49,7 +49,11 @@ class Client:
 
     `target` is the cluster's endpoints.json or its folder. Without it: ALTHING_TARGET, the command line's current
     context, or althing-data in the working directory. Without a `token`: ALTHING_TOKEN, the context's token file,
-    or the operator's token in tokens.json. A call tries the regions for `patience` seconds.
+    or the operator's token in tokens.json. These files are read again for each call.
+
+    Each request tries the regions in turn for `patience` seconds, and may overrun that by one turn. An upload's time
+    counts towards it. Nodes are verified by the authorities in endpoints.json, and other servers by Python's trust store.
+    The client follows no redirects and ignores HTTPS_PROXY.
 
     Each change takes a `key`. A token holder's changes with the same key take effect once, and get the same answer
     for a day or much longer, also a refusal: never use a key for a later change. Without one, each call has its own.
@@ -110,7 +114,12 @@ class Client:
         `lineage` may have dataset (a SHA-256), trainer, parent (a version), run, code, a dict of parameters,
         base (a version), and lists of datasets (SHA-256s), and of features and components ("NAME:VERSION").
         `schema` is {"inputs": [{"name", "datatype", "shape"}], "outputs": [...]}; by default what an ONNX file declares.
-        `format` is by default gguf for *.gguf, json for chat.json, and else onnx.
+        `format` is by default gguf for `*.gguf`, json for chat.json, and else onnx; mlflow needs a `schema`.
+
+        A path is streamed, with an ONNX file's external weights; for a directory use the command line. Metrics and
+        parameters are stored as texts. A repeated call needs the same bytes, so keep the exported file.
+        The client does not run the model: a faulty export fails in `watch`, and some faults only `althing version register` finds.
+        If a canary is refused although its tensors are those of the stable version, pass that version's `schema`.
         """
         path = f"/v1/models/{_segment(model)}"
         seconds = math.inf if timeout is None or not wait else float(timeout)
@@ -156,7 +165,7 @@ class Client:
         schema: Json | None = None,
         key: Key | None = None,
     ) -> Version:
-        """Registers a version without files, by what its server knows it by, such as a model name or an image. It is ready at once."""
+        """Registers a version without files, under the name that its server knows, such as a model name or an image. It is ready at once."""
         body = _given(
             version=_name(version),
             description=description,
@@ -316,7 +325,7 @@ class Client:
         return [rollout_of(each) for each in sorted(found, key=lambda each: datetime.fromisoformat(each["requestedAt"]), reverse=True)]
 
     def approve(self, rollout: Rollout | str, *, comment: str = "", key: Key | None = None) -> Rollout:
-        """Approves a rollout, or its full promotion. It takes an approver's token, of another person than the one who asked."""
+        """Approves a rollout, or its full promotion. It needs the token of an approver who is not the requester."""
         return self._act(rollout, "approve", {"meaning": "approve", "comment": comment}, key)
 
     def reject(self, rollout: Rollout | str, *, comment: str, key: Key | None = None) -> Rollout:
@@ -344,7 +353,8 @@ class Client:
     ) -> Rollout:
         """Returns once every region of the rollout serves the version, and raises `RolloutFailed` if it ends otherwise.
 
-        It tells `progress` each change that it sees. It outlasts a lost quorum, and two minutes in which no region answers.
+        It calls `progress` with each change; `None` is silent. With `until_monitored` it also waits for the monitoring.
+        It outlasts a lost quorum, and two minutes in which no region answers. A region has five minutes to confirm.
         """
         start = answered = time.monotonic()
         told: list[str] = []
@@ -391,6 +401,7 @@ class Client:
         """Rolls a version back at once, without a vote; by default the newest that users got, in every region.
 
         Raises `VersionKept` if a region has no other version, and `Unconfirmed` if one has not confirmed after `timeout` seconds.
+        `reason` may be an exception or a process's output. It must not be blank text; beyond 1,000 characters its middle is left out.
         """
         path = f"/v1/models/{_segment(model)}"
         names = {field: _version(model, name) for field, name in _given(version=version, to=to).items()}
@@ -422,7 +433,7 @@ class Client:
         return done
 
     def abort(self, rollout: Rollout | str, *, reason: str = "", timeout: float = 5, key: Key | None = None) -> Rollout:
-        """Ends a rollout, and takes its version back. Raises like `rollback`, also if one of its regions had the version before."""
+        """Ends a rollout, and rolls its version back. Raises like `rollback`, also if one of its regions had the version before."""
         with self._api.before_change(key):
             seen = self.rollout(rollout)
         done = rollout_of(self._api.post(f"/v1/rollouts/{seen.id}/abort", {"reason": reason}, key))
@@ -438,7 +449,7 @@ class Client:
         return done
 
     def stop(self, model: str, *, reason: str, regions: Iterable[str] | None = None, timeout: float = 5, key: Key | None = None) -> None:
-        """Serves no version of the model any more, by default in every region. Raises `Unconfirmed` like `rollback`."""
+        """Stops serving the model, by default in every region. Raises `Unconfirmed` like `rollback`."""
         asked = _regions(regions)
         raw = self._api.post(f"/v1/models/{_segment(model)}/stop", _given(reason=_values.urgent_reason(reason), regions=asked), key)
         self._confirmed([model, *raw.get("segments", [])], lambda target: asked is None or target["region"] in asked, timeout, None)
@@ -462,7 +473,7 @@ class Client:
     def accept_alarms(
         self, model: str, *, reason: str, regions: Iterable[str] | None = None, metric: str | None = None, key: Key | None = None
     ) -> list[Alarm]:
-        """Ends a model's alarms, by default in every region and metric, and takes its present state for normal. Returns those that stay open."""
+        """Ends a model's alarms, by default in every region and metric, and accepts its present state as normal. Returns those that stay open."""
         body = _given(reason=reason, regions=_regions(regions), metric=metric)
         return [alarm_of(each) for each in self._api.post(f"/v1/models/{_segment(model)}/alarms/accept", body, key)["items"]]
 
@@ -473,7 +484,8 @@ class Client:
 
         `labels` maps request ids to labels, as a dict or a pandas Series. It may also be one dict, a list of dicts
         or a pandas or Polars DataFrame, with requestId or unit, and label or values. `to` is a region, or the address
-        of an agent's operations port. Without a `token`: ALTHING_OPERATIONS_TOKEN, or `operations` in tokens.json.
+        of an agent's operations port. Without a `token`: ALTHING_OPERATIONS_TOKEN, or `operations-REGION` or `operations` in tokens.json.
+        A Series whose index is named unit gives labels by user. Labels are sent only once, and the call takes no `key`.
         """
         return _labels.send(self._cluster, _name(model), labels, to, token)
 

@@ -8,7 +8,7 @@ from ._records import Rollback, Rollout, printable
 
 
 class AlthingError(Exception):
-    """The base of this package's errors."""
+    """The base of this package's errors. Their messages name cause and remedy."""
 
 
 class InvalidInput(AlthingError, ValueError):
@@ -16,7 +16,7 @@ class InvalidInput(AlthingError, ValueError):
 
 
 class Refused(AlthingError):
-    """The cluster refused, and nothing was changed. The attributes are those of the API's problem document."""
+    """The cluster refused, and nothing was changed. It has `status`, `type`, `field` and `rule` of the API's problem document."""
 
     def __init__(self, message: str, problem: Mapping[str, Any] | None = None) -> None:
         super().__init__(message)
@@ -48,7 +48,7 @@ class Unavailable(AlthingError):
 
 
 class OutcomeUnknown(AlthingError):
-    """The change may have taken effect. Repeating the call with this `key` makes it take effect once."""
+    """The change may have taken effect. Repeat the call within a day with `key=error.key`, and it takes effect once."""
 
     def __init__(self, message: str, key: str | None = None) -> None:
         super().__init__(message)
@@ -56,11 +56,11 @@ class OutcomeUnknown(AlthingError):
 
 
 class TimedOut(AlthingError, TimeoutError):
-    """A wait has ended. The cluster goes on with what was asked."""
+    """A wait has ended. The version stays registered, and the rollout goes on."""
 
 
 class RolloutFailed(AlthingError):
-    """The watched rollout did not bring its version to all of its regions."""
+    """The watched rollout did not bring its version to all of its regions. `rollout` has the details."""
 
     def __init__(self, message: str, rollout: Rollout) -> None:
         super().__init__(message)
@@ -83,11 +83,11 @@ class Incomplete(AlthingError):
 
 
 class VersionKept(Incomplete):
-    """The regions are meant to serve the version on."""
+    """The regions keep the version, because they have no other."""
 
 
 class Unconfirmed(Incomplete):
-    """The regions have not confirmed the change. They are none if the confirmations could not be read."""
+    """The regions have not confirmed the change. `regions` is empty if the confirmations could not be read."""
 
 
 def refusal(problem: Mapping[str, Any]) -> Refused:

@@ -16,15 +16,15 @@ public final class CheckpointMeters {
 
     public static void watch(MeterRegistry meters, CheckpointService checkpoints) {
         var all = new CheckpointMeters(meters, checkpoints);
-        all.gauge("althing.checkpoint.size", "Audit entries under the newest cosigned checkpoint here",
+        all.gauge("althing.checkpoint.size", "Audit entries that this node's newest cosigned checkpoint covers.",
                 CheckpointFigures::size);
-        all.gauge("althing.checkpoint.cosignatures", "Cosignatures of regions on the newest checkpoint here",
+        all.gauge("althing.checkpoint.cosignatures", "Cosignatures of regions on this node's newest checkpoint.",
                 CheckpointFigures::cosignatures);
-        all.gauge("althing.checkpoint.lag", "Audit entries here that no cosigned checkpoint covers yet",
+        all.gauge("althing.checkpoint.lag", "Audit entries that no cosigned checkpoint covers yet.",
                 CheckpointFigures::lag);
-        all.gauge("althing.checkpoint.quorum", "1 if the last checkpoint asked for got enough cosignatures",
+        all.gauge("althing.checkpoint.quorum", "1 if the last requested checkpoint got enough cosignatures.",
                 figures -> figures.quorumReached() ? 1 : 0);
-        all.gauge("althing.cosigned.size", "The size this region's cosigner signed last, if it is this node",
+        all.gauge("althing.cosigned.size", "The log size that this node cosigned last, if it is a cosigner.",
                 CheckpointFigures::cosignedSize);
     }
 

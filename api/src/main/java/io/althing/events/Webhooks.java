@@ -124,11 +124,12 @@ public final class Webhooks implements AutoCloseable {
             this.letters = letters;
             this.thread = Thread.ofVirtual().name("webhook-" + webhook.name()).unstarted(this::run);
             this.refused = Counter.builder("althing.webhook.refused").tag("webhook", webhook.name())
-                    .description("Events that a webhook's receiver refused for good, and was not told of")
+                    .description("Events that a webhook's receiver refused permanently. Labels: webhook.")
                     .register(meters);
             this.lag = Gauge.builder("althing.webhook.behind.seconds", this, Receiver::behindSeconds)
                     .tag("webhook", webhook.name())
-                    .description("The age of the oldest event that a webhook's receiver has yet to take")
+                    .description(
+                            "The age of the oldest event that a webhook's receiver has not accepted. Labels: webhook.")
                     .strongReference(true).register(meters);
         }
 

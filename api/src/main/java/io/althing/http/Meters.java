@@ -28,7 +28,8 @@ final class Meters {
     }
 
     private Timer commits(String outcome) {
-        return Timer.builder("althing.commit").description("From a proposal to its receipt").tag("outcome", outcome)
+        return Timer.builder("althing.commit")
+                .description("The time from proposing a change to its result. Labels: outcome.").tag("outcome", outcome)
                 .serviceLevelObjectives(BUCKETS).register(meters);
     }
 
@@ -39,15 +40,16 @@ final class Meters {
     }
 
     void watch(RegistryStore store) {
-        gauge(store, "althing.raft.term", "The newest term this replica knows", StoreStatus::term);
-        gauge(store, "althing.raft.is.leader", "1 on the leader", s -> s.leads() ? 1 : 0);
-        gauge(store, "althing.raft.applied.index", "The last log index applied here", StoreStatus::appliedIndex);
-        gauge(store, "althing.applied.lag", "Log entries here that are not applied yet",
+        gauge(store, "althing.raft.term", "The newest Raft term that this node knows.", StoreStatus::term);
+        gauge(store, "althing.raft.is.leader", "1 on the leader.", s -> s.leads() ? 1 : 0);
+        gauge(store, "althing.raft.applied.index", "The last Raft log index that this node applied.",
+                StoreStatus::appliedIndex);
+        gauge(store, "althing.applied.lag", "Raft log entries that this node has not applied yet.",
                 s -> s.lastIndex() - s.appliedIndex());
-        gauge(store, "althing.leader.silence.seconds", "Time since proof of a leader with a quorum",
+        gauge(store, "althing.leader.silence.seconds", "The time since this node heard a leader with a quorum.",
                 s -> s.leaderSilence().toMillis() / 1e3);
-        gauge(store, "althing.audit.size", "Entries in the audit log here", StoreStatus::auditSize);
-        gauge(store, "althing.fenced", "1 if this replica stopped serving after a fault", s -> s.fenced() ? 1 : 0);
+        gauge(store, "althing.audit.size", "Entries in this node's audit log.", StoreStatus::auditSize);
+        gauge(store, "althing.fenced", "1 if this node stopped itself after a fault.", s -> s.fenced() ? 1 : 0);
     }
 
     private void gauge(RegistryStore store, String name, String description, ToDoubleFunction<StoreStatus> value) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.althing.cli.CommandGroup;
 import java.util.List;
 import java.util.ServiceLoader;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -16,10 +17,10 @@ class CommandGroupsTest {
         List<CommandLine> groups = ServiceLoader.load(CommandGroup.class).stream()
                 .map(group -> new CommandLine(group.get())).toList();
 
-        assertThat(groups).extracting(CommandLine::getCommandName).containsExactly("bench", "drill", "chaos");
+        assertThat(groups).extracting(CommandLine::getCommandName).containsExactly("bench", "drill", "chaos", "docs");
         for (CommandLine line : groups) {
             explained(line);
-            assertThat(line.getSubcommands()).isNotEmpty();
+            assertThat(line.getCommand() instanceof Callable || !line.getSubcommands().isEmpty()).isTrue();
             line.getSubcommands().values().forEach(CommandGroupsTest::explained);
         }
     }

@@ -9,9 +9,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "agent", mixinStandardHelpOptions = true, description = "Run one agent: a region's gateway, its judgement of canaries, its vote.")
+@Command(name = "agent", mixinStandardHelpOptions = true, description = "Run one agent: it serves a region's models, analyses its canaries and votes on rollbacks.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+        NodeCommand.STOPPED, NodeCommand.CRASHED, NodeCommand.BAD_CONFIG, NodeCommand.NO_HEAP, NodeCommand.DAMAGED,
+        NodeCommand.PORT_IN_USE, NodeCommand.OTHER_BUILD})
 final class AgentCommand implements Callable<Integer> {
-    @Option(names = "--config", required = true, paramLabel = "FILE", description = "YAML or JSON")
+    @Option(names = "--config", required = true, paramLabel = "FILE", description = "the configuration file, in YAML or JSON")
     private Path file = Path.of("");
 
     @Override

@@ -58,13 +58,15 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code althing} command. */
 @Command(name = "althing", mixinStandardHelpOptions = true, description = "A replicated model registry: regions agree on rollouts, vote on rollbacks, and prove what happened.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
-        "0:done, or the answer is yes", "1:the cluster refused, or the answer is no",
-        "2:the command line or a file it names is wrong; nothing was asked",
-        "3:no region answered, or none has a quorum; nothing was changed",
-        "4:the change may have been made, or the output could not be written: look before you try again",
-        "5:what was verified is whole, but nothing outside vouches for it",
-        "6:with --detailed-exit-codes: it exists already", "7:with --detailed-exit-codes: it was not found",
-        "8:with --detailed-exit-codes: not now; the same command may succeed later"})
+        "0:done, or the answer is yes", "1:the cluster refused, the answer is no, or an unexpected error occurred",
+        "2:the command line, or a file that it names, is wrong",
+        "3:no region answered, or none has a quorum. Nothing was changed, so retry",
+        "4:the change may have been made, or the output could not be written. Check before you retry",
+        "5:the data is consistent, but no independent trust policy vouches for it. Repeat with --policy",
+        "6:with --detailed-exit-codes: the name is taken; its content is not compared",
+        "7:with --detailed-exit-codes: something that the command names does not exist",
+        "8:with --detailed-exit-codes: the present state, a rate limit or a full disk does not allow it. Some states stay, so limit your retries",
+        "9:a rollback, abort or stop is decided, but a region has not confirmed it"})
 public final class Althing {
     /** S_IFMT, S_IFIFO, S_IFSOCK and S_IFCHR of stat(2). */
     private static final int FILE_TYPE = 0xf000;

@@ -25,7 +25,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "demo", mixinStandardHelpOptions = true, description = "Run three regions with real models through a good rollout, a bad one and two failures, and write a report. Exit code 0 only if every step held.")
+@Command(name = "demo", mixinStandardHelpOptions = true, description = "Run three regions with real models through a good rollout, a bad one and two failures, and write a report.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+        "1:a step failed"})
 final class DemoCommand implements Callable<Integer> {
     private static final String CLUSTER = "demo";
     private static final Path USUAL = Path.of(System.getProperty("althing.home", "."), "target", "demo");

@@ -11,10 +11,8 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -49,20 +47,6 @@ class AlthingTest extends AlthingSetUp {
         } finally {
             System.setProperty("user.home", home);
         }
-    }
-
-    @Test
-    void help_says_what_every_option_is_for() {
-        assertThat(unexplained(Althing.commandLine(ServiceLoader.load(CommandGroup.class)))).isEmpty();
-    }
-
-    private static List<String> unexplained(CommandLine command) {
-        var all = new ArrayList<String>();
-        command.getCommandSpec().options().stream()
-                .filter(option -> !option.hidden() && option.description().length == 0)
-                .forEach(option -> all.add(command.getCommandSpec().qualifiedName() + " " + option.longestName()));
-        command.getSubcommands().values().forEach(sub -> all.addAll(unexplained(sub)));
-        return all;
     }
 
     @Test

@@ -11,13 +11,7 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/**
- * An agent's meters, read from its status whenever they are scraped: {@code althing_log_wealth} (nats; the evidence of harm
- * of the running analysis that has come the largest part of the way to its bound) and {@code althing_log_wealth_bound} beside it, {@code althing_link_up} (1 or 0),
- * {@code althing_counted_users} and {@code althing_counted_labels} (the least share of a canary's users, and of those whose labels are joined,
- * that an analysis counts; 1 is all), {@code althing_link_silent_seconds}, {@code althing_journal_waiting}, {@code althing_journal_age_seconds},
- * {@code althing_journal_unwritten} and {@code althing_agent_troubles}.
- */
+/** An agent's meters, read from its status whenever they are scraped. */
 public final class AgentMeters {
     private static final double MILLIS = 1_000;
 
@@ -25,25 +19,32 @@ public final class AgentMeters {
 
     /** Registers the meters; before the agent's first pass they are 0. */
     public static void register(MeterRegistry meters, Supplier<Optional<AgentStatus>> status) {
-        gauge(meters, status, "althing.log.wealth", "evidence of harm, in nats",
+        gauge(meters, status, "althing.log.wealth",
+                "The evidence of harm, in nats, of the canary that is nearest to a rollback.",
                 s -> last(s, AgentStatus.Point::logRollback));
-        gauge(meters, status, "althing.log.wealth.bound", "evidence at which a canary is rolled back, in nats",
+        gauge(meters, status, "althing.log.wealth.bound",
+                "The value of althing_log_wealth at which the canary is rolled back.",
                 s -> last(s, AgentStatus.Point::bound));
-        gauge(meters, status, "althing.counted.users", "share of users that the analyses count",
+        gauge(meters, status, "althing.counted.users",
+                "The smallest share of users that a running analysis counts; 1 is all.",
                 s -> least(s, Telemetry.Shares::users));
-        gauge(meters, status, "althing.counted.labels", "share of users whose labels the analyses count",
+        gauge(meters, status, "althing.counted.labels",
+                "The smallest share of users whose labels a running analysis counts.",
                 s -> least(s, Telemetry.Shares::labels));
-        gauge(meters, status, "althing.link.up", "whether the registry answers with a quorum",
+        gauge(meters, status, "althing.link.up", "1 while a node answers with a quorum.",
                 s -> s.link().up() ? 1 : 0);
-        gauge(meters, status, "althing.link.silent.seconds", "since the registry was last heard with a quorum",
+        gauge(meters, status, "althing.link.silent.seconds", "The time since a node answered with a quorum.",
                 s -> s.link().silentMillis() / MILLIS);
-        gauge(meters, status, "althing.journal.waiting", "own acts the registry has not taken in",
+        gauge(meters, status, "althing.journal.waiting",
+                "Journal entries, such as rollbacks, that the registry has not accepted yet.",
                 s -> s.journal().waiting());
-        gauge(meters, status, "althing.journal.age.seconds", "age of the oldest act that waits",
+        gauge(meters, status, "althing.journal.age.seconds",
+                "The age of the oldest journal entry that the registry has not accepted.",
                 s -> s.journal().oldestWaitingMillis() / MILLIS);
-        gauge(meters, status, "althing.journal.unwritten", "journal entries that are not on disk",
+        gauge(meters, status, "althing.journal.unwritten", "Journal entries that are not on disk.",
                 s -> s.journal().unwritten());
-        gauge(meters, status, "althing.agent.troubles", "things that fail now, as the agent's status lists them",
+        gauge(meters, status, "althing.agent.troubles",
+                "Current failures, as troubles in the agent's /status lists them.",
                 s -> s.troubles().size());
     }
 

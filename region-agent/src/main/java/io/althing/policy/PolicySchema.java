@@ -144,9 +144,10 @@ public final class PolicySchema {
         return number.decimalValue().toPlainString();
     }
 
+    /** A named form's description says how to write the value. That of a field says what it does, which is no remedy. */
     private String description(Error error) {
         String words = sibling(error, "description").asText("");
-        return words.isEmpty() ? "" : ": " + words;
+        return words.isEmpty() || !pointer(error).matches("/\\$defs/\\w+/type") ? "" : ": " + words;
     }
 
     private static String choices(JsonNode alternatives) {

@@ -31,7 +31,8 @@ public final class WatchedVersion {
         this.watch = watch;
         Function<String, Counter> labels = result -> Counter.builder("althing.labels")
                 .tags("model", model.value(), "version", version.value(), "result", result)
-                .description("labels, by whether the prediction was right").register(meters);
+                .description("Labels, by whether the prediction was right or wrong. Labels: model, version, result.")
+                .register(meters);
         this.right = labels.apply("right");
         this.wrong = labels.apply("wrong");
     }

@@ -1,4 +1,4 @@
-# Nobody approves beforehand; the canary waits for a person to promote it, and harm is still taken back at once.
+# No approval. The canary waits for `althing rollout promote`, and harm is still rolled back at once.
 spec:
   strategy:
     canary:
@@ -9,7 +9,6 @@ spec:
   analysis:
     minSampleSize: 100
     maxDuration: 24h
-    # Only what every gateway measures; a metric that needs labels, such as accuracy, is for the region's own file.
     metrics:
       - {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 0.005}, promoteWithin: {absolute: 0.02}, share: 0.6, critical: true}
       - {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.5}, promoteWithin: {ratio: 2}, share: 0.4}

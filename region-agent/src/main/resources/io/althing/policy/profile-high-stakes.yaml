@@ -1,4 +1,4 @@
-# Harm is expensive: two people approve, steps are small and slow, going back is automatic.
+# Two people approve, and the steps are small and slow.
 spec:
   strategy:
     canary:
@@ -15,7 +15,6 @@ spec:
   analysis:
     minSampleSize: 1000
     maxDuration: 12h
-    # Only what every gateway measures; a metric that needs labels, such as accuracy, is for the region's own file.
     metrics:
       - {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 0.001}, promoteWithin: {absolute: 0.005}, share: 0.6, critical: true}
       - {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2}, promoteWithin: {ratio: 1.5}, share: 0.4}

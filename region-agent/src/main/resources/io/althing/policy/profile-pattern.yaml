@@ -1,5 +1,4 @@
-# The steps and triggers that write-ups of model versioning and rollback recommend: accuracy five points lower, the 95th percentile half again as
-# slow, or two errors in a hundred.
+# Commonly recommended triggers: accuracy 5 points lower, p95 latency 50 % higher, or 2 % errors. It needs labels.
 spec:
   strategy:
     canary:

@@ -1,4 +1,4 @@
-# One person approves, the rest is automatic.
+# One person approves, and the rest is automatic.
 spec:
   strategy:
     canary:
@@ -11,7 +11,6 @@ spec:
         - {pause: {duration: 20m}}
         - {setWeight: 100}
   analysis:
-    # Only what every gateway measures; a metric that needs labels, such as accuracy, is for the region's own file.
     metrics:
       - {name: error_rate, kind: rate, bad: increase, rollbackBeyond: {absolute: 0.001}, promoteWithin: {absolute: 0.01}, share: 0.6, critical: true}
       - {name: latency_p95, kind: quantile, quantile: 0.95, bad: increase, rollbackBeyond: {ratio: 1.2}, promoteWithin: {ratio: 1.5}, share: 0.4}

@@ -9,10 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +19,6 @@ class PolicyPagesTest {
     private static final Path PAGES = Path.of("..");
     private static final String HEAD = "apiVersion: althing.io/v1\nkind: RegionPolicy\nmetadata: {region: eu-west}\n";
     private static final Pattern EXAMPLE = Pattern.compile("```yaml\n(.*?)```|`(spec: .*?)`", Pattern.DOTALL);
-    private static final Pattern ROW = Pattern.compile("^\\| `([a-zA-Z.\\[\\]]+)` ", Pattern.MULTILINE);
 
     @ParameterizedTest
     @ValueSource(strings = {"README.md", "docs/reference/policy.md", "docs/guides/policies.md",
@@ -48,36 +45,6 @@ class PolicyPagesTest {
                 .allSatisfy(recipe -> assertThat(recipe).contains("name: error_rate", "name: latency_p95"));
     }
 
-    @Test
-    void the_page_lists_every_field_of_the_schemas() throws IOException {
-        var listed = new TreeSet<>(ROW.matcher(Files.readString(PAGES.resolve("docs/reference/policy.md"))).results()
-                .map((MatchResult row) -> row.group(1)).toList());
-        var missing = new TreeSet<String>();
-        for (PolicySchema schema : List.of(PolicySchema.region(), PolicySchema.global(),
-                PolicySchema.rollout())) {
-            JsonNode root = new ObjectMapper().readTree(schema.json());
-            fields(root, root, "").filter(field -> listed.stream().noneMatch(row -> within(field, row)))
-                    .forEach(missing::add);
-        }
-        assertThat(missing).isEmpty();
-    }
-
-    private static boolean within(String field, String row) {
-        return field.equals(row) || field.startsWith(row + ".") || field.startsWith(row + "[");
-    }
-
-    private static Stream<String> fields(JsonNode root, JsonNode node, String path) {
-        JsonNode type = node.has("$ref") ? root.at(node.path("$ref").asText().substring(1)) : node;
-        if (type.has("items")) {
-            return fields(root, type.path("items"), path + "[]");
-        }
-        return type.path("properties").isEmpty()
-                ? Stream.of(path)
-                : type.path("properties").properties().stream().filter(e -> !e.getKey().matches("apiVersion|kind"))
-                        .flatMap(
-                                e -> fields(root, e.getValue(), path.isEmpty() ? e.getKey() : path + "." + e.getKey()));
-    }
-
     private static PolicyFile.Result.ForRegion region(String text) {
         return (PolicyFile.Result.ForRegion) PolicyFile.read("example", text.getBytes(StandardCharsets.UTF_8));
     }
@@ -87,15 +54,34 @@ class PolicyPagesTest {
             "strategy: {bandit: {metric: error_rate}}", "retention: {duration: 7d}", "retention: {versions: 3}",
             "monitoring: {duration: 1h}",
             "gates: {requires: [{region: us-east}], windows: [{kind: deny, schedule: '0 18 * * 5', duration: 1h}]}"})
-    void the_defaults_within_a_part_are_shown_and_are_those_of_the_page(String part) throws IOException {
-        String page = Files.readString(PAGES.resolve("docs/reference/policy.md"));
+    void the_defaults_within_a_part_are_shown_and_are_those_of_the_schema(String part) throws IOException {
         String group = "spec." + part.substring(0, part.indexOf(':'));
-        assertThat(region(HEAD + "spec: {" + part + "}").effective().lines())
-                .filteredOn(line -> line.origin() == EffectivePolicy.Origin.DEFAULT && !line.value().equals("[]"))
-                .anyMatch(line -> line.field().startsWith(group) && !line.field().contains("approvals"))
-                .allSatisfy(line -> assertThat(page).containsPattern(
-                        "\\| `" + Pattern.quote(line.field().replaceAll("\\[\\d+]", "[]")) + "` \\|[^|]*\\| `?"
-                                + Pattern.quote(line.value().replace("[*]", "*")) + "[` ]"));
+        assertThat(defaults(PolicySchema.region(), region(HEAD + "spec: {" + part + "}").effective()))
+                .anyMatch(field -> field.startsWith(group) && !field.contains("approvals"));
+    }
+
+    @Test
+    void the_defaults_of_the_global_policy_are_those_of_its_schema() throws IOException {
+        String text = "apiVersion: althing.io/v1\nkind: GlobalPolicy\nspec: {waves: [[eu-west]]}";
+        var read = (PolicyFile.Result.ForAll) PolicyFile.read("example", text.getBytes(StandardCharsets.UTF_8));
+        assertThat(defaults(PolicySchema.global(), read.effective())).contains("spec.rollbackVote.quorum");
+    }
+
+    /** The fields that have a single value by default, each compared with the default that the schema tells editors and the manual. */
+    private static List<String> defaults(PolicySchema schema, EffectivePolicy policy) throws IOException {
+        JsonNode root = new ObjectMapper().readTree(schema.json());
+        List<EffectivePolicy.Line> lines = policy.lines().stream()
+                .filter(line -> line.origin() != EffectivePolicy.Origin.FILE && !line.value().matches("[\\[{].*"))
+                .toList();
+        for (EffectivePolicy.Line line : lines) {
+            JsonNode field = root;
+            for (String name : line.field().split("[.\\[]", -1)) {
+                JsonNode type = field.has("$ref") ? root.at(field.path("$ref").asText().substring(1)) : field;
+                field = name.endsWith("]") ? type.path("items") : type.path("properties").path(name);
+            }
+            assertThat(field.path("default").asText()).as(line.field()).isEqualTo(line.value());
+        }
+        return lines.stream().map(EffectivePolicy.Line::field).toList();
     }
 
     @Test

@@ -88,7 +88,8 @@ class PolicyRangesTest {
                 "/properties/spec/properties/partition/properties/after", PolicyRanges.PARTITION_AFTER,
                 "/properties/spec/properties/rollback/properties/recovery/properties/window",
                 PolicyRanges.RECOVERY_WINDOW)
-                .forEach((at, span) -> assertThat(schema.at(at).path("description").asText()).isEqualTo(span.words()));
+                .forEach((at, span) -> assertThat(schema.at(at).path("description").asText())
+                        .endsWith(span.words().replace("from", "Range:") + "."));
 
         String metric = "/$defs/metric/properties/";
         String boundary = "/$defs/boundary/properties/";

@@ -272,11 +272,11 @@ public final class NodeMain implements AutoCloseable {
         CheckpointMeters.watch(meters, checkpoints);
         disk.show(meters);
         Gauge.builder("althing.replicas.differ", () -> check.doubt().isPresent() ? 1 : 0)
-                .description("1 while this node's data differs from another's, and no majority says which is right")
+                .description("1 while this node's data differs from another's, and no majority says which is right.")
                 .register(meters);
         Gauge.builder("althing.clock.ahead", raft.raft(), node -> node.clockAhead().toMillis() / 1000.0)
                 .baseUnit("seconds")
-                .description("How far this machine's clock is ahead of most nodes' (negative: behind); 0 up to 500 ms")
+                .description("How far this machine's clock is ahead of most nodes' (negative: behind); 0 up to 500 ms.")
                 .strongReference(true).register(meters);
         var api = new ApiContext(store, region, new NodeId(config.node()), Authenticator.anyOf(callers), clock,
                 ids, new Wire(codecs.json()),

@@ -38,19 +38,20 @@ public final class MetricsResource implements Resource {
         this.api = api;
         this.rollouts = new RolloutMeters(api.store(), api.meters(), api.clock().instant());
         this.weights = MultiGauge.builder("althing.target.weight")
-                .description("Share of traffic a version is meant to get, 0 to 1")
+                .description("A version's target weight, 0 to 1. Labels: model, region, version.")
                 .register(api.meters());
-        this.held = MultiGauge.builder("althing.region.on.hold").description("1 while a region is absent or on hold")
+        this.held = MultiGauge.builder("althing.region.on.hold")
+                .description("1 while a region is absent or on hold. Labels: name.")
                 .register(api.meters());
         Gauge.builder("althing.open.rollback.votes", openRollbackVotes, AtomicInteger::get)
-                .description("Rollback votes that are open")
+                .description("Open rollback votes.")
                 .register(api.meters());
-        level("althing.feature.level", "The cluster's feature level, as applied here", Levels::agreed);
-        level("althing.build.level", "The newest feature level this node's build knows", Levels::ofBuild);
+        gauge("althing.feature.level", "The cluster's feature level, as this node applied it.", Levels::agreed);
+        gauge("althing.build.level", "The feature level of this node's build.", Levels::ofBuild);
     }
 
     /** A gauge of one of this replica's feature levels. */
-    private void level(String name, String description, ToIntFunction<Levels> which) {
+    private void gauge(String name, String description, ToIntFunction<Levels> which) {
         Gauge.builder(name, api.store(), store -> which.applyAsInt(store.status().levels())).description(description)
                 .register(api.meters());
     }

@@ -49,13 +49,13 @@ final class RolloutMeters {
         for (Rollout.State state : Rollout.State.values()) {
             String name = state.toString().replace(' ', '-');
             reached.put(name, Counter.builder("althing.rollouts").tag("state", name)
-                    .description("Rollouts that reached a state since this node started").register(meters));
+                    .description("Rollouts that reached a state, also their first. Labels: state.").register(meters));
         }
         this.rollbacks = Counter.builder("althing.rollbacks")
-                .description("Decisions by which regions took a version back that did harm, since this node started")
+                .description("Rollbacks of harmful versions. Each node counts those of all regions.")
                 .register(meters);
         this.failedRecoveries = Counter.builder("althing.failed.recoveries")
-                .description("Reports of regions that their users did not recover, since this node started")
+                .description("Regions' reports that their users did not recover after a rollback.")
                 .register(meters);
         this.told = store.audit().size();
         var _ = store.onApplied(this::applied);

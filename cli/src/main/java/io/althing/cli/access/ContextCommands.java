@@ -17,9 +17,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "context", mixinStandardHelpOptions = true, description = "Name the clusters you work with, and choose the one that commands mean.")
+@Command(name = "context", mixinStandardHelpOptions = true, description = "Name the clusters that you work with, and choose the current one.")
 public final class ContextCommands {
-    @Command(mixinStandardHelpOptions = true, description = "List the clusters; a * marks the one that commands mean.")
+    @Command(mixinStandardHelpOptions = true, description = "List the contexts; a * marks the current one.")
     int list(@Mixin Output output) {
         Contexts all = Contexts.read();
         output.print(() -> JsonNodes.tree(all), out -> {
@@ -35,8 +35,8 @@ public final class ContextCommands {
         return ExitCode.OK;
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Name a cluster and let commands mean it from now on.")
-    int set(@Mixin Output output, @Parameters(paramLabel = "NAME") String name,
+    @Command(mixinStandardHelpOptions = true, description = "Name a cluster, and make it the current context.")
+    int set(@Mixin Output output, @Parameters(paramLabel = "NAME", description = "the context's name") String name,
             @Parameters(paramLabel = "FILE", description = "the cluster's endpoints.json") Path target,
             @Option(names = "--token-file", paramLabel = "FILE", description = "the token to act with there (default: the one that NAME has for this FILE)") Optional<Path> token) {
         Endpoints found = Endpoints.read(target);
@@ -61,8 +61,8 @@ public final class ContextCommands {
         return new Contexts(Optional.of(name), contexts);
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Let commands mean another cluster from now on.")
-    int use(@Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
+    @Command(mixinStandardHelpOptions = true, description = "Switch the current context.")
+    int use(@Mixin Output output, @Parameters(paramLabel = "NAME", description = "the context's name") String name) {
         return chosen(output, Contexts.change(all -> {
             all.chosen(Optional.of(name));
             return new Contexts(Optional.of(name), all.contexts());
@@ -80,8 +80,8 @@ public final class ContextCommands {
         return "commands mean " + target + " while ALTHING_TARGET is set";
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Forget a name. Nothing happens to the cluster.")
-    int delete(@Mixin Output output, @Parameters(paramLabel = "NAME") String name) {
+    @Command(mixinStandardHelpOptions = true, description = "Delete a context. Nothing happens to the cluster.")
+    int delete(@Mixin Output output, @Parameters(paramLabel = "NAME", description = "the context's name") String name) {
         Contexts left = Contexts.change(all -> {
             all.chosen(Optional.of(name));
             var contexts = new TreeMap<>(all.contexts());

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "token", mixinStandardHelpOptions = true, description = {
-        "Give people and services tokens that every node knows, and take them back. Needs an admin's token."})
+        "Issue and revoke tokens for people and services. Needs an admin's token."})
 public final class TokenCommands {
     private static final String PATH = "/v1/tokens";
     private static final int SECRET_BYTES = 24;
@@ -47,14 +47,14 @@ public final class TokenCommands {
         operator, approver, admin
     }
 
-    @Command(description = "Give somebody a new token, and show it this once. Without --role it only reads.")
+    @Command(description = "Issue a token, and print it once. Without --role it may only read.")
     int issue(@Mixin ClusterOptions cluster,
-            @Parameters(paramLabel = "NAME", description = "a pseudonymous id: it enters the audit log for good") String name,
-            @Option(names = "--role", split = ",", paramLabel = "operator|approver|admin", description = "what they may do; several are possible") List<Given> roles,
-            @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "the roles hold for these only; fraud-* stands for all that begin so. It still reads all models") List<String> models,
+            @Parameters(paramLabel = "NAME", description = "a pseudonymous id, which stays in the audit log permanently") String name,
+            @Option(names = "--role", split = ",", paramLabel = "operator|approver|admin", description = "the holder's role; may be repeated") List<Given> roles,
+            @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "the roles apply only to these models; fraud-* is a prefix. It still reads all models") List<String> models,
             @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "the roles change only what these regions serve") List<String> regions,
             @Option(names = "--service", description = "a program, which may act for people (Althing-On-Behalf-Of)") boolean service,
-            @Option(names = "--days", paramLabel = "N", defaultValue = "90", description = "how long it is good (default: ${DEFAULT-VALUE})") int days) {
+            @Option(names = "--days", paramLabel = "N", defaultValue = "90", description = "the days until it expires (default: ${DEFAULT-VALUE})") int days) {
         if (days < 1) {
             throw UserError.usage("--days must be 1 or more");
         }
@@ -110,9 +110,9 @@ public final class TokenCommands {
                 || (begin.length() >= Views.SHOWN_DIGITS && digest.startsWith(begin));
     }
 
-    @Command(description = "Take back all tokens of somebody, or the one with this digest, at every node and agent. That includes the initial tokens of tokens.json.")
+    @Command(description = "Revoke all tokens of a holder, or the one with this digest, at every node and agent. That includes the initial tokens of tokens.json.")
     int revoke(@Mixin ClusterOptions cluster,
-            @Parameters(paramLabel = "NAME|SHA256", description = "whose, in upper or lower case, or which, as `token list` shows it; for a gateway's token its name in tokens.json") String which,
+            @Parameters(paramLabel = "NAME|SHA256", description = "the holder, in upper or lower case, or the digest that `token list` shows; for a gateway's token its name in tokens.json") String which,
             @Option(names = "--force", description = "also the last token of an admin, an agent or the nodes, and a whole SHA-256 that no node knows") boolean force) {
         ApiClient client = cluster.client("admin");
         List<Held> named = Stream

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "artifact", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Store, list, fetch and delete files, and see what they take in each region.")
+@Command(name = "artifact", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Store, list, fetch and delete files, and show their size in each region.")
 public final class ArtifactCommands {
     @Command(description = "List a version's files, or the stored files.")
     int list(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL", arity = "0..1") Optional<ModelName> model,
@@ -44,9 +44,9 @@ public final class ArtifactCommands {
             + " A large file resumes where it stopped.")
     int get(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL", arity = "0..1") Optional<ModelName> model,
             @Parameters(paramLabel = "VERSION", arity = "0..1") Optional<VersionId> version,
-            @Parameters(paramLabel = "DIR", arity = "0..1", description = "where to (default: here)") Optional<Path> dir,
+            @Parameters(paramLabel = "DIR", arity = "0..1", description = "the destination (default: the working directory)") Optional<Path> dir,
             @Option(names = "--path", paramLabel = "PATH", description = "a stored file or folder, in place of MODEL and VERSION") Optional<String> path,
-            @Option(names = "--to", paramLabel = "DIR", description = "where to, with --path (default: here)") Optional<Path> to) {
+            @Option(names = "--to", paramLabel = "DIR", description = "the destination, with --path (default: the working directory)") Optional<Path> to) {
         if (dir.isPresent() && to.isPresent()) {
             throw UserError.usage("give DIR or --to, not both");
         }
@@ -78,7 +78,8 @@ public final class ArtifactCommands {
     }
 
     @Command(description = "Delete a stored file or folder. Versions keep their files.")
-    int rm(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "PATH") String path,
+    int rm(@Mixin ClusterOptions cluster,
+            @Parameters(paramLabel = "PATH", description = "the stored file or folder") String path,
             @Option(names = {"-r",
                     "--recursive"}, description = "delete a folder with all its files") boolean recursive) {
         ApiClient client = cluster.client("operator");
@@ -99,10 +100,10 @@ public final class ArtifactCommands {
                 StorageReports::usage);
     }
 
-    @Command(description = "Delete now what each region's retention lets go, as the nodes do every hour.")
+    @Command(description = "Delete the files that are past each region's retention now, as the nodes do every hour.")
     int prune(@Mixin ClusterOptions cluster,
             @Option(names = "--dry-run", description = "only show what would be deleted") boolean dryRun,
-            @Option(names = "--now", description = "also uploads of the last day that nothing names, as on a nearly full disk; a registration under way fails") boolean now,
+            @Option(names = "--now", description = "also unreferenced uploads of the last day, as on a nearly full disk; a registration under way fails") boolean now,
             @Option(names = "--keep-versions", paramLabel = "N", description = "with --dry-run: try this spec.retention.versions for all models") Optional<Integer> versions,
             @Option(names = "--keep-days", paramLabel = "DAYS", description = "with --dry-run: try this spec.retention.duration for all models") Optional<Integer> days) {
         String tried = Stream.of(versions.map(count -> "keepVersions=" + count), days.map(count -> "keepDays=" + count))

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "archive", mixinStandardHelpOptions = true, description = {
-        "Old entries in a cold store: see what lies there, move more, check that all is still served, fill a store up.",
+        "Show, move, check and refill the old entries in a cold store.",
         "A node has a cold store if its configuration names one under audit.cold. Nothing is ever pruned."}, subcommands = {
                 ArchiveCommand.Show.class, ArchiveCommand.Move.class, ArchiveCommand.Check.class,
                 ArchiveCommand.Refill.class})
@@ -40,7 +40,7 @@ final class ArchiveCommand {
         return standing.place().orElse("no cold store");
     }
 
-    @Command(name = "show", description = "What lies in each region's cold store and what in the node's state.")
+    @Command(name = "show", description = "Show how many entries are in each region's cold store, and how many in the node's state.")
     static final class Show implements Callable<Integer> {
         @Mixin
         private ClusterOptions cluster = new ClusterOptions();
@@ -67,7 +67,7 @@ final class ArchiveCommand {
     }
 
     @Command(name = "move", description = {"Move the oldest full bundles of 256 entries to the cold store now.",
-            "A bundle leaves the node's state only after its copy was forced to the disk, read back and found to lead to the tree's own hash."})
+            "A bundle leaves the node's state only after its copy was synced, read back and verified."})
     static final class Move implements Callable<Integer> {
         @Mixin
         private ClusterOptions cluster = new ClusterOptions();
@@ -103,8 +103,9 @@ final class ArchiveCommand {
         }
     }
 
-    @Command(name = "check", description = {"Read every region's whole log, cold and not, and verify it.",
-            "Exit code 0 if all is served and whole, 1 if not, 3 if something is not served."})
+    @Command(name = "check", description = {
+            "Read and verify every region's whole log, including its cold store."}, exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+                    "1:a file is damaged", "3:a file with entries is missing"})
     static final class Check implements Callable<Integer> {
         @Mixin
         private ClusterOptions cluster = new ClusterOptions();
@@ -137,7 +138,7 @@ final class ArchiveCommand {
     }
 
     @Command(name = "refill", description = {
-            "Fill a cold store's directory up with what it lacks, out of a verified log: for a node that joins, or in place of one that was lost.",
+            "Copy what a cold store lacks from a verified log, for a new node or after a loss.",
             "What is there and equal stays; other bytes are an error."})
     static final class Refill implements Callable<Integer> {
         @Mixin

@@ -14,8 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "diff", description = {
-        "Compare two logs by a few tiles: equal up to the shorter one, or from which entry on they differ. Each is a region's name, a directory or an address; write ./NAME for a directory that is named like a region.",
-        "Exit code 0 if they agree, 1 if they differ."})
+        "Compare two logs by a few tiles: equal up to the shorter one, or from which entry on they differ. Each is a region's name, a directory or an address; write ./NAME for a directory that is named like a region."}, exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+                "1:the logs differ"})
 final class DiffCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -26,7 +26,7 @@ final class DiffCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "ONE", description = "region, directory or address")
     private String one = "";
 
-    @Parameters(index = "1", paramLabel = "OTHER", description = "the other")
+    @Parameters(index = "1", paramLabel = "OTHER", description = "a second region, directory or address")
     private String other = "";
 
     @Override

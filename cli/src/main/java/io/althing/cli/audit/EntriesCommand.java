@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "entries", description = "Find entries by model, version, region, actor, action, rollout, request id and time, newest first. Asks a region, and believes it; `prove` or `export` what matters.")
+@Command(name = "entries", description = "Find entries by model, version, region, actor, action, rollout, request id and time, newest first. The answer is not verified; `prove` and `export` verify.")
 final class EntriesCommand implements Callable<Integer> {
     private static final int PAGE = 500;
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 
 @Command(name = "export", description = {
         "Write entries as files, after verifying the log they come from.",
-        "jsonl: one entry a line with index, leaf hash, exact bytes (base64) and value. csv: a lossy summary, marked as such. bundle: a directory with checkpoint, tiles, a receipt for each entry, policy, keys, blobs and a page that says how to verify it without us."})
+        "jsonl: one entry a line with index, leaf hash, exact bytes (base64) and value. csv: a lossy summary, marked as such. bundle: a directory with checkpoint, tiles, a receipt for each entry, policy, keys, blobs and a page that says how to verify it without Althing."})
 final class ExportCommand implements Callable<Integer> {
     /** The blob is missing, or is not shown to this caller: asking again does not help. */
     private static final Set<Integer> NOT_GIVEN = Set.of(401, 403, 404);

@@ -23,28 +23,28 @@ final class FilterOptions {
     @Option(names = "--until", paramLabel = "TIME", description = "before this time or day")
     private Optional<String> until = Optional.empty();
 
-    @Option(names = "--model", paramLabel = "MODEL", description = "that speak of this model")
+    @Option(names = "--model", paramLabel = "MODEL", description = "only entries about this model")
     private Optional<String> model = Optional.empty();
 
-    @Option(names = "--model-version", paramLabel = "VERSION", description = "that speak of this version")
+    @Option(names = "--model-version", paramLabel = "VERSION", description = "only entries about this version")
     private Optional<String> version = Optional.empty();
 
-    @Option(names = "--region", paramLabel = "REGION", description = "that speak of this region")
+    @Option(names = "--region", paramLabel = "REGION", description = "only entries about this region")
     private Optional<String> region = Optional.empty();
 
-    @Option(names = "--actor", paramLabel = "ID", description = "by or for this actor")
+    @Option(names = "--actor", paramLabel = "ID", description = "only entries by or on behalf of this actor")
     private Optional<String> actor = Optional.empty();
 
-    @Option(names = "--action", paramLabel = "ACTION", description = "of this action, like request-rollout")
+    @Option(names = "--action", paramLabel = "ACTION", description = "only entries of this action, such as request-rollout")
     private Optional<String> action = Optional.empty();
 
-    @Option(names = "--event", paramLabel = "TYPE", description = "in which this happened, like region-rolled-back")
+    @Option(names = "--event", paramLabel = "TYPE", description = "only entries with this event, such as region-rolled-back")
     private Optional<String> event = Optional.empty();
 
-    @Option(names = "--rollout", paramLabel = "ID", description = "that speak of this rollout")
+    @Option(names = "--rollout", paramLabel = "ID", description = "only entries about this rollout")
     private Optional<String> rollout = Optional.empty();
 
-    @Option(names = "--request-id", paramLabel = "ID", description = "of this request")
+    @Option(names = "--request-id", paramLabel = "ID", description = "only the entry of this request")
     private Optional<String> requestId = Optional.empty();
 
     /** The filter the options make. */

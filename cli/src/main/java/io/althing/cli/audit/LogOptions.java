@@ -44,7 +44,7 @@ final class LogOptions {
     @Option(names = "--url", paramLabel = "URL", description = "any log in the tlog-tiles format, by the address above its checkpoint")
     private Optional<String> url = Optional.empty();
 
-    @Option(names = "--policy", paramLabel = "FILE", description = "the trust policy, got from people you trust: a tlog-policy file, or a directory with N.tlog-policy (default: trust/ beside endpoints.json)")
+    @Option(names = "--policy", paramLabel = "FILE", description = "the trust policy, from a source that you trust: a tlog-policy file, or a directory with N.tlog-policy (default: trust/ beside endpoints.json)")
     private Optional<Path> policy = Optional.empty();
 
     @Option(names = "--unsigned", description = "check no signature: shows that entries, tiles and root agree, not who made them")

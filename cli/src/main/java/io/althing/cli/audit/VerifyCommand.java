@@ -27,8 +27,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "verify", description = {
-        "Recompute the log from its entries, check the signatures below its checkpoint, and name whatever is not as they say. Of every region by default; of a directory with --dir (in a bundle also receipts, entries.jsonl, blobs and keys, but not the CSV); or one receipt with --receipt, which needs no network.",
-        "Exit code 0 if nothing is wrong, 1 if something is, 3 if a log cannot be read or has no checkpoint yet, 5 if a bundle is whole but nothing outside it vouches for its keys."})
+        "Recompute the log from its entries, check the signatures below its checkpoint, and report each mismatch. By default it verifies every region. --dir verifies a directory (in a bundle also receipts, entries.jsonl, blobs and keys, but not the CSV), and --receipt one receipt, without a network."}, exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+                "1:the log does not verify",
+                "3:a log cannot be read, also because the token is refused, or has no checkpoint yet",
+                "5:the only trust policy is the bundle's own"})
 final class VerifyCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();

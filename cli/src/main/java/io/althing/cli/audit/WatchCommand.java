@@ -33,8 +33,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "watch", description = {
-        "Look at every region's log again and again, keep the newest believed checkpoint in a file of one's own, and raise the alarm when a region shows anything that is not a continuation of it: a rewritten past, a fork between regions, newest entries that no region has any more while most regions answer, a checkpoint without its signatures.",
-        "Ends with exit code 1 at the first alarm, with the evidence beside the file, where that of earlier alarms stays. A region that does not answer is no alarm. Ends with exit code 3 once no region can be read for a minute and one refuses the token. Keep the file where the cluster's operators cannot reach it."})
+        "Check every region's log continuously against the newest verified checkpoint, which is kept in a local file. End with an alarm at a rewritten past, a fork between regions, lost entries, or a checkpoint without its signatures.",
+        "A region that does not answer is no alarm. Keep the file where the cluster's operators cannot reach it."}, exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+                "1:an alarm; the evidence is beside the state file",
+                "3:no region can be read for a minute, and one refuses the token; with --once also if entries are missing while most regions do not answer"})
 final class WatchCommand implements Callable<Integer> {
     /** For how many seconds all regions may be behind the newest believed checkpoint, as after a restart of the cluster, or refuse the token. */
     private static final long PATIENCE = 60;
@@ -45,10 +47,10 @@ final class WatchCommand implements Callable<Integer> {
     @Mixin
     private LogOptions logs = new LogOptions();
 
-    @Option(names = "--state", paramLabel = "FILE", defaultValue = "althing-watch.checkpoint", description = "where the newest believed checkpoint is kept (default: ${DEFAULT-VALUE})")
+    @Option(names = "--state", paramLabel = "FILE", defaultValue = "althing-watch.checkpoint", description = "the file with the newest verified checkpoint (default: ${DEFAULT-VALUE})")
     private Path state = Path.of("althing-watch.checkpoint");
 
-    @Option(names = "--every", paramLabel = "SECONDS", defaultValue = "5", description = "between two checks (default: ${DEFAULT-VALUE})")
+    @Option(names = "--every", paramLabel = "SECONDS", defaultValue = "5", description = "the time between two checks (default: ${DEFAULT-VALUE})")
     private long every = 5;
 
     @Option(names = "--once", description = "check once, for cron")

@@ -27,7 +27,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "backup", description = "Back a running cluster up: registry, audit log, and the files that the place lacks or has damaged. Keys and tokens are left out.")
+@Command(name = "backup", description = "Back up a running cluster: registry, audit log, and the files that are missing or damaged in PLACE. Keys and tokens are left out.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+        "1:it failed, or the backup lacks a file",
+        "3:no region answered, or a file of the cold store is damaged or missing"})
 public final class BackupCommands implements Callable<Integer> {
     static final String WHICH = "one that `althing backup list` shows (default: the newest)";
 
@@ -60,7 +62,8 @@ public final class BackupCommands implements Callable<Integer> {
         });
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "List the backups in a place, the oldest first.")
+    @Command(mixinStandardHelpOptions = true, description = "List the backups in PLACE, the oldest first.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            "1:a manifest is damaged; the others are listed"})
     int list(@Mixin Output output, @Mixin BackupPlace place) {
         return place.with(output::progress, backups -> {
             ObjectNode json = JsonNodes.object();
@@ -83,7 +86,8 @@ public final class BackupCommands implements Callable<Integer> {
         });
     }
 
-    @Command(mixinStandardHelpOptions = true, description = "Prove a backup without a cluster: signatures, every audit entry, the registry, every file.")
+    @Command(mixinStandardHelpOptions = true, description = "Verify a backup without a cluster: signatures, every audit entry, the registry, every file.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            "1:the backup does not verify", "5:it is consistent, but --policy is missing"})
     int verify(@Mixin Output output, @Mixin BackupPlace place,
             @Option(names = "--backup", paramLabel = "NAME", description = WHICH) Optional<String> name,
             @Option(names = "--policy", paramLabel = "DIR", description = "your copy of the cluster's trust/; without it the exit code is 5 at best") Optional<Path> policy) {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** The options that say where backups lie. */
 final class BackupPlace {
     // optional for picocli, which would else demand it of `backup` before its subcommands
-    @Parameters(index = "0", arity = "0..1", hideParamSyntax = true, paramLabel = "PLACE", description = "where the backups lie: a directory, or s3://BUCKET/PREFIX")
+    @Parameters(index = "0", arity = "0..1", hideParamSyntax = true, paramLabel = "PLACE", description = "where the backups are: a directory, or s3://BUCKET/PREFIX")
     private String place = "";
 
     @Option(names = "--s3-endpoint", paramLabel = "URL", description = "an S3 server other than Amazon's")

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "recover", description = "When a majority is lost for good: back up the surviving node that has come furthest, and write a new cluster's directories from that. Changes no running process.")
+@Command(name = "recover", description = "When a majority is permanently lost: back up the most up-to-date surviving node, and write a new cluster's directories from that. Changes no running process.")
 public final class RecoverCommand implements Callable<Integer> {
     private static final Duration QUORUM = Duration.ofSeconds(5);
     /** The answer of a rate limit, which says nothing of a quorum. */

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 
 /** {@code althing canary profile}: sketches a training set, so that a rollout can tell when requests are unlike it. */
 @Command(name = "profile", mixinStandardHelpOptions = true, description = {
-        "Sketch training data, so that a rollout can tell when requests are unlike it.",
+        "Profile training data, so that a rollout can tell when requests differ from it.",
         "The first line names the columns: x[0] is the first number of input x, score the largest number of the first output. "
                 + "The profile goes to standard output; register it with the version:",
         "  althing canary profile train.csv > profile.json",

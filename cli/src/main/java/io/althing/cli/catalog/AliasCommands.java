@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "alias", mixinStandardHelpOptions = true, description = "Give versions names that can move, such as champion. They change nothing that is served.")
+@Command(name = "alias", mixinStandardHelpOptions = true, description = "Manage aliases: movable names of versions, such as champion. They change nothing that is served.")
 public final class AliasCommands {
 
     @Command(description = "List a model's aliases.")
@@ -30,7 +30,7 @@ public final class AliasCommands {
                 AliasCommands::table);
     }
 
-    @Command(description = "Point an alias to a version; makes it if there is none.")
+    @Command(description = "Create an alias, or move it to another version.")
     int set(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "ALIAS") AliasName alias, @Parameters(paramLabel = "VERSION") VersionId version) {
         ApiClient client = cluster.client("operator");

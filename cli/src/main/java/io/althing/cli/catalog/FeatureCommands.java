@@ -36,7 +36,7 @@ public final class FeatureCommands {
     @Command(description = "Declare that a version of a feature set is not served. Run it before the feature store drops the version.")
     int withdraw(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "NAME:VERSION") Dependency features,
             @Option(names = "--regions", paramLabel = "REGION,…", description = "(default: all)") Optional<String> regions,
-            @Option(names = "--reason", defaultValue = "", paramLabel = "TEXT", description = "withdraws it even if a served version or a way back needs it") String reason) {
+            @Option(names = "--reason", defaultValue = "", paramLabel = "TEXT", description = "why; with a reason it is withdrawn even if a served version or a rollback target needs it") String reason) {
         return change(cluster, features, "/withdraw", body(regions).put("reason", reason));
     }
 

@@ -20,10 +20,10 @@ final class LineageOptions {
     /** A script writes the number of a run as a number, and a command's output with its line end. */
     private static final List<String> TEXTS = List.of("run", "code", "trainer", "dataset", "parent", "base");
 
-    @Option(names = "--lineage", paramLabel = "FILE", description = "JSON: where the version comes from")
+    @Option(names = "--lineage", paramLabel = "FILE", description = "JSON: the version's lineage, such as its dataset, code and parent")
     private Optional<Path> file = Optional.empty();
 
-    @Option(names = "--parameter", paramLabel = "NAME=VALUE", description = "what the training was set to, such as its learning rate; may be repeated")
+    @Option(names = "--parameter", paramLabel = "NAME=VALUE", description = "a training parameter, such as the learning rate; repeat the option for each")
     private Map<String, String> parameters = Map.of();
 
     @Option(names = "--features", paramLabel = "NAME:VERSION", description = "a feature set that a region must serve before this version; may be repeated")

@@ -40,8 +40,8 @@ import picocli.CommandLine.Parameters;
 public final class ModelCommands {
     @Command(description = "Create a model.")
     int create(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
-            @Option(names = "--description", defaultValue = "", description = "what it is, for people") String description,
-            @Option(names = "--owner", defaultValue = "", description = "who answers for it") String owner,
+            @Option(names = "--description", defaultValue = "", description = "a description of it") String description,
+            @Option(names = "--owner", defaultValue = "", description = "the person or team that owns it") String owner,
             @Option(names = "--if-missing", description = "if the model exists, leave it as it is and end with exit code 0") boolean ifMissing) {
         ObjectNode body = JsonNodes.object().put("model", model.value()).put("description", description);
         if (!owner.isBlank()) {
@@ -84,8 +84,8 @@ public final class ModelCommands {
 
     @Command(description = "Change a model's description or owner.")
     int edit(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
-            @Option(names = "--description", paramLabel = "TEXT", description = "what it is, for people; '' removes it") Optional<String> description,
-            @Option(names = "--owner", paramLabel = "OWNER", description = "who answers for it") Optional<String> owner) {
+            @Option(names = "--description", paramLabel = "TEXT", description = "the new description; '' removes it") Optional<String> description,
+            @Option(names = "--owner", paramLabel = "OWNER", description = "the person or team that owns it") Optional<String> owner) {
         ObjectNode fields = JsonNodes.object();
         description.ifPresent(text -> fields.put("description", text));
         owner.ifPresent(text -> fields.put("owner", text.strip()));
@@ -97,13 +97,13 @@ public final class ModelCommands {
 
     @Command(description = "Set tags of a model; its other tags stay. Policies may choose models by their tags.")
     int tag(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
-            @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE") Map<String, String> tags) {
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY=VALUE", description = "the tags to set") Map<String, String> tags) {
         return cluster.print(CatalogChanges.of(cluster, model).tag(tags), ModelStatus.class, CatalogViews::model);
     }
 
     @Command(description = "Remove tags of a model.")
     int untag(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
-            @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY") List<String> keys) {
+            @Parameters(index = "1..*", arity = "1..*", paramLabel = "KEY", description = "the keys of the tags; if one does not exist, none is removed") List<String> keys) {
         return cluster.print(CatalogChanges.of(cluster, model).untag(keys), ModelStatus.class, CatalogViews::model);
     }
 
@@ -185,10 +185,11 @@ public final class ModelCommands {
                 (periods, out) -> Views.history(periods, none, out));
     }
 
-    @Command(description = "Serve nothing of a model any more, until a version is rolled out again.")
+    @Command(description = "Stop serving a model until a version is rolled out again.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            Withdrawal.EXIT_UNCONFIRMED})
     int stop(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log") String reason,
-            @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)") List<String> regions)
+            @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these regions (default: all)") List<String> regions)
             throws InterruptedException {
         ObjectNode body = JsonNodes.object().put("reason", reason);
         List<String> asked = Optional.ofNullable(regions).orElse(List.of()).stream().map(String::strip).toList();

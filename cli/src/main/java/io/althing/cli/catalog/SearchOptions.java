@@ -45,7 +45,7 @@ final class SearchOptions {
         @Mixin
         private SearchOptions shared = new SearchOptions();
 
-        @Option(names = "--owner", paramLabel = "OWNER", description = "who answers for the model")
+        @Option(names = "--owner", paramLabel = "OWNER", description = "only the models of this owner")
         private Optional<String> owner = Optional.empty();
 
         @Option(names = "--sort", paramLabel = "ORDER", description = "newest, oldest, name or name:desc (default: newest; name if no option of a search is given)")

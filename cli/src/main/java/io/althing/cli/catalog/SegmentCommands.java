@@ -111,9 +111,11 @@ public final class SegmentCommands {
         });
     }
 
-    @Command(description = "Delete a segment and stop its model, which keeps its versions. Its users get their region's version again.")
+    @Command(description = "Delete a segment and stop its model, which keeps its versions. Its users get their region's version again.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            Withdrawal.EXIT_UNCONFIRMED})
     int delete(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
-            @Parameters(paramLabel = "SEGMENT") String name) throws InterruptedException {
+            @Parameters(paramLabel = "SEGMENT", description = "the segment's name") String name)
+            throws InterruptedException {
         ApiClient client = cluster.client("operator");
         Decoded<Segment> segment = Answers.items(Listing.all(client, path(model)))
                 .map(item -> Answers.decoded(Segment.class, item))

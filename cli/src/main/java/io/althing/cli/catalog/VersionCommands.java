@@ -78,19 +78,19 @@ public final class VersionCommands {
         @Option(names = "--io-schema", paramLabel = "FILE", description = "JSON: {\"inputs\": [{\"name\", \"datatype\", \"shape\"}], \"outputs\": […]}; left out, what the model's file says")
         private Optional<Path> schema = Optional.empty();
 
-        @Option(names = "--untried", description = "do not load the model and ask it here first, as where another server runs it")
+        @Option(names = "--untried", description = "skip the trial run on this machine, as for a model that another server runs")
         private boolean untried;
 
         @Mixin
         private LineageOptions lineage = new LineageOptions();
 
-        @Option(names = "--reference-profile", paramLabel = "FILE", description = "what training showed, as `althing canary profile` writes it; the agent's /status compares requests with it")
+        @Option(names = "--reference-profile", paramLabel = "FILE", description = "a profile of the training data, as `althing canary profile` writes it; the agent's /status compares requests with it")
         private Optional<Path> profile = Optional.empty();
 
         @Option(names = "--examples", paramLabel = "FILE", description = "JSON: {\"inputs\": rows, \"outputs\": what the library that trained the model answers}; compared now, and in every region before the version serves")
         private Optional<Path> examples = Optional.empty();
 
-        @Option(names = "--metric", paramLabel = "NAME=VALUE", description = "a training metric; may be repeated")
+        @Option(names = "--metric", paramLabel = "NAME=VALUE", description = "a training metric; repeat the option for each")
         private Map<String, String> metrics = Map.of();
 
         @Option(names = "--format", description = "the file's format, recorded with the version and shown with it (default: gguf for *.gguf, json for chat.json, else onnx)")
@@ -99,7 +99,7 @@ public final class VersionCommands {
         @Option(names = "--reference", paramLabel = "NAME", description = "in place of FILE: what the model's server knows the version by, such as a model name or an image")
         private Optional<String> reference = Optional.empty();
 
-        @Option(names = "--description", defaultValue = "", description = "what it is, for people")
+        @Option(names = "--description", defaultValue = "", description = "a description of it")
         private String description = "";
 
         private String format(Path file) {
@@ -206,7 +206,9 @@ public final class VersionCommands {
         }
     }
 
-    @Command(description = "Store a model file in the first region that has a quorum and register it as a version; the other regions fetch it. With --reference, register a version that has no files.")
+    @Command(description = "Store a model file in the first region that has a quorum and register it as a version; the other regions fetch it. With --reference, register a version that has no files.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            "1:refused; or registered, but not ready in time (rule registered-not-ready). Then do not repeat it: `althing version show` tells when it is ready",
+            "2:a file is wrong, also one that crashes ONNX Runtime"})
     int register(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Parameters(paramLabel = "FILE", arity = "0..1", description = "the model; with another --format than onnx, or --untried, also a directory") Optional<Path> given,
@@ -299,7 +301,7 @@ public final class VersionCommands {
 
     @Command(description = "List the versions of a model or of all models, or those that meet all the given conditions.")
     int list(@Mixin ClusterOptions cluster,
-            @Parameters(paramLabel = "MODEL", arity = "0..1", description = "(default: all models)") Optional<ModelName> model,
+            @Parameters(paramLabel = "MODEL", arity = "0..1", description = "only this model's versions (default: all models)") Optional<ModelName> model,
             @Mixin SearchOptions.OfVersions options) {
         SearchOptions.Query query = options.query();
         String none = query.isEmpty() ? CatalogViews.NO_VERSIONS : "no version matches";
@@ -338,7 +340,7 @@ public final class VersionCommands {
     @Command(description = "Change a version's description. Its files, inputs, outputs, metrics and lineage never change.")
     int edit(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
-            @Option(names = "--description", required = true, paramLabel = "TEXT", description = "what it is, for people; '' removes it") String description) {
+            @Option(names = "--description", required = true, paramLabel = "TEXT", description = "the new description; '' removes it") String description) {
         return cluster.print(
                 CatalogChanges.of(cluster, model, version).edit(JsonNodes.object().put("description", description)),
                 VersionStatus.class, CatalogViews::edited);
@@ -347,7 +349,7 @@ public final class VersionCommands {
     @Command(description = "Set tags of a version; its other tags stay.")
     int tag(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
             @Parameters(index = "1", paramLabel = "VERSION") VersionId version,
-            @Parameters(index = "2..*", arity = "1..*", paramLabel = "KEY=VALUE") Map<String, String> tags) {
+            @Parameters(index = "2..*", arity = "1..*", paramLabel = "KEY=VALUE", description = "the tags to set") Map<String, String> tags) {
         return cluster.print(CatalogChanges.of(cluster, model, version).tag(tags), VersionStatus.class,
                 CatalogViews::edited);
     }
@@ -355,12 +357,12 @@ public final class VersionCommands {
     @Command(description = "Remove tags of a version.")
     int untag(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
             @Parameters(index = "1", paramLabel = "VERSION") VersionId version,
-            @Parameters(index = "2..*", arity = "1..*", paramLabel = "KEY") List<String> keys) {
+            @Parameters(index = "2..*", arity = "1..*", paramLabel = "KEY", description = "the keys of the tags; if one does not exist, none is removed") List<String> keys) {
         return cluster.print(CatalogChanges.of(cluster, model, version).untag(keys), VersionStatus.class,
                 CatalogViews::edited);
     }
 
-    @Command(description = "Mark a version as staged, or take that back. This serves nothing and stops nothing: the other stages follow from rollouts.")
+    @Command(description = "Mark a version as staged, or as in training again. This changes nothing that is served; the other stages follow from rollouts.")
     int stage(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
             @Parameters(paramLabel = "VERSION") VersionId version,
             @Parameters(paramLabel = "STAGE", arity = "0..1", defaultValue = "staged", description = "staged (default) or training") String stage) {

@@ -10,8 +10,9 @@ public enum Withdrawal {
     /** A region is meant to serve the version on. */
     KEPT(ExitCode.REFUSED);
 
-    /** What a command's help ends with. */
-    public static final String CODES = " Exit code 1 if a region keeps the version, 9 if one has not confirmed.";
+    /** Exit codes for the help of a command. */
+    public static final String EXIT_KEPT = "1:refused, or a region keeps the version because it has no other; the message names the next command";
+    public static final String EXIT_UNCONFIRMED = "9:a region has not confirmed within five seconds. It follows once it hears of the change; check with `althing model show`";
 
     private final int exitCode;
 

@@ -34,7 +34,7 @@ public final class CertsCommands {
     @Command(mixinStandardHelpOptions = true, description = "Make a cluster's own authority. Keep its key off the nodes.")
     int init(@Parameters(paramLabel = "DIR", description = "a new directory for the authority") Path directory,
             @Option(names = "--cluster-id", required = true, paramLabel = "NAME", description = "as in genesis.json") String clusterId,
-            @Option(names = "--days", defaultValue = "3650", description = "how long it is good for (default: ${DEFAULT-VALUE})") int days) {
+            @Option(names = "--days", defaultValue = "3650", description = "the days until it expires (default: ${DEFAULT-VALUE})") int days) {
         ClusterInitCommand.requireId(clusterId);
         boolean kept = Files.exists(directory.resolve("authority.key"));
         try {
@@ -58,8 +58,8 @@ public final class CertsCommands {
     int issue(
             @Parameters(paramLabel = "NODE.REGION", description = "the node's name and region, as in genesis.json") String member,
             @Option(names = "--ca", required = true, paramLabel = "DIR", description = "the authority's directory") Path authority,
-            @Option(names = "--out", required = true, paramLabel = "DIR", description = "where node.pem, node.key and authorities.pem go; `tls` beside the node's configuration by custom") Path out,
-            @Option(names = "--days", defaultValue = "365", description = "how long it is good for (default: ${DEFAULT-VALUE})") int days) {
+            @Option(names = "--out", required = true, paramLabel = "DIR", description = "where node.pem, node.key and authorities.pem go; usually `tls` beside the node's configuration") Path out,
+            @Option(names = "--days", defaultValue = "365", description = "the days until it expires (default: ${DEFAULT-VALUE})") int days) {
         Matcher m = MEMBER.matcher(member);
         if (!m.matches()) {
             throw UserError.usage("'" + member + "' is not of the form NODE.REGION, for example us-east-1.us-east");

@@ -36,7 +36,7 @@ final class CertsRotateCommand implements Callable<Integer> {
     @Option(names = "--authority", paramLabel = "begin|finish", description = "begin or finish replacing the authority itself")
     private Optional<Step> step = Optional.empty();
 
-    @Option(names = "--days", paramLabel = "N", description = "how long what is made is good for (default: 365, an authority 3650)")
+    @Option(names = "--days", paramLabel = "N", description = "the days until a new certificate expires (default: 365; 3650 for an authority)")
     private Optional<Integer> days = Optional.empty();
 
     @Parameters(arity = "1..*", paramLabel = "NODE_DIR", description = "directories with node.pem, node.key and authorities.pem")

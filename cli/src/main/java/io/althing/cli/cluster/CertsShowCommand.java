@@ -25,12 +25,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "show", mixinStandardHelpOptions = true, description = "Show whose certificates these are and when they end. Exit code 1 if one has ended or ends within --within days.")
+@Command(name = "show", mixinStandardHelpOptions = true, description = "Show the subjects of certificates, and when they expire.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+        "1:a certificate has expired, or expires within --within days"})
 final class CertsShowCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "PATH", description = "PEM files, or directories with .pem or .crt files")
     private List<Path> paths = List.of();
 
-    @Option(names = "--within", paramLabel = "DAYS", defaultValue = "0", description = "also count what ends that soon as ended")
+    @Option(names = "--within", paramLabel = "DAYS", defaultValue = "0", description = "also fail for a certificate that expires within so many days")
     private int within;
 
     @Mixin

@@ -16,7 +16,7 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "add", description = "Add a node to a region: writes its machine's directory and guides until it votes. Repeat the command to go on after a failure.")
+@Command(name = "add", description = "Add a node to a region: writes its machine's directory and guides you until it votes. Repeat the command to go on after a failure.")
 final class ClusterAddCommand extends JoiningCommand {
     @Parameters(paramLabel = "NODE.REGION@HOST:PORT", description = "a new name, and the address at which the others reach the machine")
     private String node = "";

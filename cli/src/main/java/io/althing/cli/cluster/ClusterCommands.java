@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
 public final class ClusterCommands {
     private static final int NOT_THE_COSIGNER = 421;
 
-    @Command(description = "Show the members as a region sees them.")
+    @Command(description = "Show the members, as the region that answers sees them.")
     int status(@Mixin ClusterOptions cluster) {
         return cluster.print(cluster.reader().need(ApiRequest.get("/v1/cluster?consistency=local")),
                 ClusterStatus.class, (status, out) -> {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "replace", description = "Replace a machine, running or gone: writes the new one's directory and guides until the old one has left. Repeat the command to go on after a failure.")
+@Command(name = "replace", description = "Replace a machine, running or gone: writes the new one's directory and guides you until the old one has left. Repeat the command to go on after a failure.")
 final class ClusterReplaceCommand extends JoiningCommand {
     @Parameters(paramLabel = "NODE", description = "the node that leaves")
     private String node = "";

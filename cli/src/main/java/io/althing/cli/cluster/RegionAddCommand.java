@@ -29,7 +29,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "add", description = "Open a region: makes its keys and its machine's directory, and guides until it takes part in rollouts. Repeat the command to go on after a failure.")
+@Command(name = "add", description = "Add a region: makes its keys and its machine's directory, and guides you until it takes part in rollouts. Repeat the command to go on after a failure.")
 final class RegionAddCommand extends JoiningCommand {
     @Parameters(paramLabel = "REGION")
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs

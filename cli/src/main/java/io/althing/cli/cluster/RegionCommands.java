@@ -33,7 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "region", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "Show regions; add, hold, release and remove them.", subcommands = {
+@Command(name = "region", mixinStandardHelpOptions = true, addMethodSubcommands = false, description = "List, add, hold, release and remove regions.", subcommands = {
         RegionAddCommand.class, RegionDrainCommand.class, RegionRemoveCommand.class})
 public final class RegionCommands {
     @Command(description = "List the regions and what each serves.")
@@ -41,13 +41,13 @@ public final class RegionCommands {
         return cluster.printItems(cluster.readLocally("/v1/regions").json(), RegionStatus.class, Views::regions);
     }
 
-    @Command(description = {"Replace the key with which a region signs what it says, while it runs.",
-            "First: makes a new key in FILE, which counts beside the former one. Put the file in place of the agent's 'key'.",
-            "Then, with --finish: the new key alone counts. If the new key was lost before the agent had it, --undo: the former one alone counts."})
+    @Command(description = {"Replace a region's signing key while it runs.",
+            "First: makes a new key in FILE, which is valid beside the old one. Put the file in place of the agent's 'key'.",
+            "Then --finish retires the old key. If the new key was lost before the agent had it, --undo retires the new one."})
     int key(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
             @Parameters(paramLabel = "FILE", arity = "0..1", description = "a file that does not exist yet") Optional<Path> file,
-            @Option(names = "--finish", description = "the former key counts no more") boolean finish,
-            @Option(names = "--undo", description = "the new key counts no more") boolean undo,
+            @Option(names = "--finish", description = "retire the old key") boolean finish,
+            @Option(names = "--undo", description = "retire the new key") boolean undo,
             @Option(names = "--force", description = "with --finish or --undo: even if an agent still signs with the other key, as when that was stolen") boolean force)
             throws InterruptedException {
         if (Stream.of(file.isPresent(), finish, undo).filter(given -> given).count() != 1) {
@@ -157,7 +157,7 @@ public final class RegionCommands {
 
     @Command(name = "forget-agent", description = "Forget a named agent that is gone for good. One that still runs joins again.")
     int forgetAgent(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
-            @Parameters(paramLabel = "NAME") String name) {
+            @Parameters(paramLabel = "NAME", description = "the agent's name, as `althing region agents` shows it") String name) {
         ApiClient client = cluster.client("operator");
         client.need(ApiRequest.post("/v1/regions/" + region + "/forget-agent", JsonNodes.object().put("name", name))
                 .withKey(UUID.randomUUID().toString()));
@@ -202,12 +202,12 @@ public final class RegionCommands {
         }
     }
 
-    @Command(description = "Cut a region off: its links to the others are reset and refused. It goes on serving.")
+    @Command(description = "Partition a region of `althing up` from the others, to try out a failure. It goes on serving.")
     int cut(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region) {
         return relay(cluster, region, "cut");
     }
 
-    @Command(description = "Let a cut region talk to the others again.")
+    @Command(description = "End the partition that `althing region cut` made.")
     int heal(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region) {
         return relay(cluster, region, "heal");
     }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code althing logs}. It reads files and asks no process, so it works while the cluster is down. */
-@Command(name = "logs", mixinStandardHelpOptions = true, description = "Show the logs of the cluster that `althing up` runs on this machine: all nodes and agents, merged by time.")
+@Command(name = "logs", mixinStandardHelpOptions = true, description = "Show the logs of the cluster that `althing up` runs on this machine: all nodes and agents, merged by time. It also works while the cluster is down. -o json prints source, time, level and message, and logger and error if there are any.")
 public final class LogsCommand implements Callable<Integer> {
     private static final Duration BETWEEN_READS = Duration.ofMillis(200);
 
@@ -47,7 +47,7 @@ public final class LogsCommand implements Callable<Integer> {
     private Optional<String> context = Optional.empty();
 
     @Option(names = {"--regions",
-            "--region"}, split = ",", paramLabel = "REGION,…", description = "only these (default: every region)")
+            "--region"}, split = ",", paramLabel = "REGION,…", description = "only these regions (default: all)")
     private List<String> regions = List.of();
 
     @Option(names = "--process", paramLabel = "node|agent", description = "only the nodes, or only the agents")
@@ -62,7 +62,7 @@ public final class LogsCommand implements Callable<Integer> {
     @Option(names = {"-n", "--tail"}, paramLabel = "N", description = "only the last N of the chosen entries")
     private Optional<Integer> tail = Optional.empty();
 
-    @Option(names = {"-f", "--follow"}, description = "stay and show new entries, also after a restart or a rotation")
+    @Option(names = {"-f", "--follow"}, description = "keep showing new entries, also after a restart or a rotation")
     private boolean follow;
 
     @Override

@@ -58,8 +58,9 @@ public final class PolicyCommands {
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
     private CommandSpec spec;
 
-    @Command(mixinStandardHelpOptions = true, description = "Check policy files without a cluster; every fault is named with its line. With a GlobalPolicy among them they are checked together, too. Exit code 0 if there is no fault.")
-    int validate(@Parameters(paramLabel = "FILE", arity = "1..*") List<Path> files,
+    @Command(mixinStandardHelpOptions = true, description = "Check policy files without a cluster; every fault is named with its line. With a GlobalPolicy among them they are checked together, too.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            "0:no fault, although there may be warnings", "1:a file is faulty or missing"})
+    int validate(@Parameters(paramLabel = "FILE", arity = "1..*", description = "policy files") List<Path> files,
             @Option(names = "--effective", description = "print every value and where it comes from") boolean effective) {
         PrintWriter out = spec.commandLine().getOut();
         boolean good = true;
@@ -110,7 +111,8 @@ public final class PolicyCommands {
     }
 
     @Command(description = "Propose the global policy file. A region's own file is proposed by its agent.")
-    int propose(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "FILE") Path file) {
+    int propose(@Mixin ClusterOptions cluster,
+            @Parameters(paramLabel = "FILE", description = "the file of the kind GlobalPolicy") Path file) {
         GlobalPolicyProposal.propose(cluster.client("admin"), file);
         return cluster.print(JsonNodes.object().put("proposed", file.toString()),
                 (json, out) -> out.println("proposed; `althing policy show` tells when the regions have agreed"));
@@ -119,8 +121,8 @@ public final class PolicyCommands {
     @Command(description = "Show what a rollout would do by the active policies, or with the files in their place: who must approve, each region's steps, when it could be done, and how long the analysis takes.")
     int preview(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
             @Parameters(index = "1", paramLabel = "VERSION") VersionId version,
-            @Parameters(index = "2..*", paramLabel = "FILE", arity = "0..*") List<Path> files,
-            @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)") List<Region> regions,
+            @Parameters(index = "2..*", paramLabel = "FILE", arity = "0..*", description = "policy files to use in place of the active ones") List<Path> files,
+            @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these regions (default: all)") List<Region> regions,
             @Option(names = "--rps", paramLabel = "N", description = "assume so many users a second in each region (default: the requests that its agent sees)") Optional<Double> rps) {
         if (rps.filter(rate -> !(rate > 0 && rate <= MOST_USERS)).isPresent()) {
             throw UserError.usage("--rps must be above 0 and at most " + MOST_USERS);
@@ -148,8 +150,10 @@ public final class PolicyCommands {
         return items == null ? List.of() : items;
     }
 
-    @Command(exitCodeOnExecutionException = ExitCode.USAGE, description = "Show what files would change in the active policies, which regions object, and what is wrong with all policies together. Exit code 0 without differences, 1 with some, 2 if a file is at fault or the cluster refuses to show its policies.")
-    int diff(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "FILE", arity = "1..*") List<Path> files) {
+    @Command(exitCodeOnExecutionException = ExitCode.USAGE, description = "Show what files would change in the active policies, which regions object, and what is wrong with all policies together.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            "0:no differences", "1:differences", "2:a file is faulty, or the cluster refuses to show its policies"})
+    int diff(@Mixin ClusterOptions cluster,
+            @Parameters(paramLabel = "FILE", arity = "1..*", description = "the changed policy files") List<Path> files) {
         GivenPolicies given = GivenPolicies.read(files);
         try {
             ApiClient client = cluster.reader();
@@ -164,8 +168,9 @@ public final class PolicyCommands {
         }
     }
 
-    @Command(description = "Stay and do what the files in a directory say: propose the global policy whenever its file changes, and start the rollout of each file of the kind Rollout, once. Acts as an administrator.")
-    int watch(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "DIRECTORY") Path directory)
+    @Command(description = "Keep applying the files in a directory: propose the global policy whenever its file changes, and start the rollout of each file of the kind Rollout, once. Acts as an administrator.")
+    int watch(@Mixin ClusterOptions cluster,
+            @Parameters(paramLabel = "DIRECTORY", description = "a directory with policy and rollout files, such as a Git checkout") Path directory)
             throws InterruptedException {
         var watch = new PolicyWatch(directory, cluster.following(cluster.client("admin")), clock, line -> {
             if (cluster.json()) {

@@ -33,7 +33,7 @@ public final class AlarmCommands {
 
     @Command(description = "Accept a model's present state as normal. Its alarms end, and the regions learn those metrics anew.")
     int accept(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "MODEL") ModelName model,
-            @Option(names = "--regions", paramLabel = "REGION,…", description = "(default: all)") Optional<String> regions,
+            @Option(names = "--regions", paramLabel = "REGION,…", description = "only these regions (default: all)") Optional<String> regions,
             @Option(names = "--metric", paramLabel = "METRIC", description = "errors, latency, accuracy or drift (default: all)") Optional<String> metric,
             @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log") String reason) {
         ObjectNode body = JsonNodes.object().put("reason", reason);

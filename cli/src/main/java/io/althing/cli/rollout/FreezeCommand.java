@@ -23,7 +23,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "freeze", description = {"Hold up rollouts until a time, also running ones and those requested later.",
+@Command(name = "freeze", description = {
+        "Freeze rollouts until a time, including running ones and those requested later.",
         "Canaries keep their share and are still judged. Rollbacks work as always."})
 public final class FreezeCommand implements Callable<Integer> {
     public static final String PATH = "/v1/freezes";
@@ -40,10 +41,10 @@ public final class FreezeCommand implements Callable<Integer> {
     @Option(names = "--reason", description = "why; shown with every rollout that waits for it, and kept in the audit log")
     private Optional<String> reason = Optional.empty();
 
-    @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region)")
+    @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these regions (default: all)")
     private List<Region> regions = List.of();
 
-    @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only these; 'fraud-*' stands for all that begin so (default: every model)")
+    @Option(names = "--models", split = ",", paramLabel = "MODEL,…", description = "only these models; 'fraud-*' is a prefix (default: all)")
     private List<String> models = List.of();
 
     @Option(names = "--list", description = "show the freezes, and begin none")

@@ -21,8 +21,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "rollback", description = "Roll a version back at once, everywhere, without a vote; recorded with its reason."
-        + Withdrawal.CODES)
+@Command(name = "rollback", description = "Roll a version back at once, everywhere, without a vote; recorded with its reason.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+        Withdrawal.EXIT_KEPT, Withdrawal.EXIT_UNCONFIRMED})
 public final class RollbackCommand implements Callable<Integer> {
     @Mixin
     private ClusterOptions cluster = new ClusterOptions();
@@ -31,16 +31,16 @@ public final class RollbackCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it before the command runs
     private ModelName model;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION", description = "what is rolled back (default: the newest version that users got); must be given for ten minutes after a person has rolled another version back")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "VERSION", description = "the version to roll back (default: the newest version that users got); must be given for ten minutes after a person has rolled another version back")
     private Optional<VersionId> version = Optional.empty();
 
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "why; kept in the audit log")
     private String reason = "";
 
-    @Option(names = "--to", paramLabel = "VERSION", description = "where to: any version that has served well in some region and is not quarantined (default: the newest version each region served that never failed)")
+    @Option(names = "--to", paramLabel = "VERSION", description = "the rollback target: any version that has served well in some region and is not quarantined (default: the newest version each region served that never failed)")
     private Optional<VersionId> to = Optional.empty();
 
-    @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these; the others go on (default: every region)")
+    @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these regions; the others go on (default: all)")
     private List<Region> regions = List.of();
 
     @Override

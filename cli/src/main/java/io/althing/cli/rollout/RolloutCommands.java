@@ -56,10 +56,10 @@ public final class RolloutCommands {
         private Optional<VersionId> version = Optional.empty();
 
         @Option(names = {"-f",
-                "--file"}, paramLabel = "FILE", description = "what a file of the kind Rollout asks for, in place of MODEL and VERSION; a file starts one rollout, however often it is named; exit code 1 if that rollout has failed, or if one of its regions has ceased to serve the model since the version was registered")
+                "--file"}, paramLabel = "FILE", description = "a file of the kind Rollout, in place of MODEL and VERSION; a file starts one rollout, however often it is given")
         private Optional<Path> file = Optional.empty();
 
-        @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these (default: every region that is neither absent nor on hold)")
+        @Option(names = "--regions", split = ",", paramLabel = "REGION,…", description = "only these regions (default: all that are neither absent nor on hold)")
         private List<Region> regions = List.of();
 
         @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log")
@@ -143,9 +143,11 @@ public final class RolloutCommands {
         }
     }
 
-    @Command(description = "Request a rollout of a version.")
+    @Command(description = "Request a rollout of a version.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            "1:refused; with --file also if that file's rollout has failed, or one of its regions has stopped the model since; with --watch as for rollout watch",
+            "4:with --watch: the cluster or the token was lost after the request. The rollout goes on"})
     int start(@Mixin ClusterOptions cluster, @Mixin Request request,
-            @Option(names = "--watch", description = "stay and show its progress") boolean watch) {
+            @Option(names = "--watch", description = "show its progress, as `althing rollout watch` does") boolean watch) {
         ApiClient operator = cluster.client("operator");
         Decoded<Rollout> requested = request.send(cluster, operator);
         Rollout rollout = requested.value();
@@ -224,9 +226,13 @@ public final class RolloutCommands {
         return cluster.printItems(rollouts, Rollout.class, Views::rollouts);
     }
 
-    @Command(description = "Show a rollout's progress as it happens, until it ends or only its monitoring is left. Exit code 0 only if every region of the rollout serves the version now.")
+    @Command(description = "Show a rollout's progress as it happens, until it ends or only its monitoring is left. With -o json it prints one object a line: the rollout, its events, and the rollout at its end. It outlasts a lost node or quorum.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+            "0:every region of the rollout has confirmed that it serves the version",
+            "1:the rollout failed, a region rolled the version back, or it has since been stopped or replaced",
+            "3:no region has reported for two minutes. The rollout goes on, so run it again",
+            "4:the output was closed. The rollout goes on"})
     int watch(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--until-monitored", description = "stay until the monitoring is over, too") boolean untilMonitored) {
+            @Option(names = "--until-monitored", description = "also wait for the end of the monitoring") boolean untilMonitored) {
         try {
             return new RolloutWatch(cluster, rollout).run(cluster.reader(), untilMonitored);
         } catch (ApiProblemException e) {
@@ -262,7 +268,7 @@ public final class RolloutCommands {
 
     @Command(description = "Approve a rollout, or its full promotion. Not for one's own requests.")
     int approve(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
-            @Option(names = "--comment", defaultValue = "", description = "a word with it; kept in the audit log") String comment) {
+            @Option(names = "--comment", defaultValue = "", description = "a comment; kept in the audit log") String comment) {
         return act(cluster, cluster.client("approver-1"), rollout, "approve",
                 JsonNodes.object().put("meaning", "approve").put("comment", comment), Optional.empty());
     }
@@ -274,7 +280,7 @@ public final class RolloutCommands {
                 JsonNodes.object().put("meaning", "reject").put("comment", comment), Optional.empty());
     }
 
-    @Command(description = "Let a rollout take no further step. Users keep their versions, and a step that was ordered before is still carried out; the command names such regions.")
+    @Command(description = "Pause a rollout. Users keep their versions, and a step that was ordered before is still carried out; the command names such regions.")
     int pause(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason) {
         ApiClient client = cluster.client("operator").connectedFirst();
@@ -294,7 +300,7 @@ public final class RolloutCommands {
         return exit;
     }
 
-    @Command(description = "Let a paused rollout go on. An analysis that ran out of time goes on measuring.")
+    @Command(description = "Resume a paused rollout. An analysis that ran out of time goes on measuring.")
     int resume(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--without-evidence", description = "a region whose analysis ran out of time takes its remaining steps without a result, up to all its users; proven harm rolls back only until the last step or a monitoring ends, which may be at once") boolean withoutEvidence,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason,
@@ -340,9 +346,9 @@ public final class RolloutCommands {
                 full ? body.put("full", true).put("despiteQuarantine", despiteQuarantine) : body, seen);
     }
 
-    @Command(description = "End a rollout and return to the version before; a region without one serves nothing."
-            + " One that is rolling back no longer escalates."
-            + Withdrawal.CODES)
+    @Command(description = "End a rollout and return to the previous version; a region without one serves nothing."
+            + " One that is rolling back no longer escalates.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+                    Withdrawal.EXIT_KEPT, Withdrawal.EXIT_UNCONFIRMED})
     int abort(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "ROLLOUT") RolloutId rollout,
             @Option(names = "--reason", defaultValue = "", description = "why; kept in the audit log") String reason)
             throws InterruptedException {

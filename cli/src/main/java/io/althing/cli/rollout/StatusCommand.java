@@ -29,7 +29,8 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "status", description = "Show every region's node, leader, lag and what it serves, with freezes and alarms. Exit code 0 if every region answers and has a leader.")
+@Command(name = "status", description = "Show every region's node, leader, lag and what it serves, with freezes and alarms.", exitCodeListHeading = "Exit codes:%n", exitCodeList = {
+        "0:every region answers and has a leader"})
 public final class StatusCommand implements Callable<Integer> {
     private static final int SERVER_ERRORS = 500;
     private static final Duration LATE = Duration.ofSeconds(2);

@@ -29,7 +29,7 @@ public final class VoteCommands {
                 VoteCommands::table);
     }
 
-    @Command(description = "Show a rollback vote: who voted what, and by what.")
+    @Command(description = "Show a rollback vote: each region's vote and its evidence.")
     int show(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "VOTE") RollbackVoteId vote) {
         return cluster.print(cluster.reader().need(ApiRequest.get("/v1/rollback-votes/" + vote)), VoteStatus.class,
                 VoteCommands::whole);

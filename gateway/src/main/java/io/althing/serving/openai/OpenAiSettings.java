@@ -8,10 +8,11 @@ import java.util.SortedMap;
 /**
  * The field {@code openai} of a backend.
  *
- * @param prices by the server's name for a model; {@code *} for all others
- * @param firstTokenSeconds how long a stream may take to its first token
- * @param silenceSeconds how long it may be silent after that
- * @param record a file to which every request and its answer are appended
+ * @param prices What a million tokens cost in any currency, by the server's name for the model; {@code *} for all others.
+ * @param firstTokenSeconds How long a stream may take to its first token. Range: 1 or more. Default: 60.
+ * @param silenceSeconds How long a stream may be silent after that. It has no limit as a whole. Range: 1 or more. Default: 60.
+ * @param record A file to which each complete answer is appended as a line of JSON: {@code time}, {@code model}, {@code version}, {@code id},
+ *        {@code request} and {@code answer}. Without it, no prompt or answer is logged or stored.
  */
 public record OpenAiSettings(Optional<SortedMap<String, Prices>> prices, Optional<Integer> firstTokenSeconds,
         Optional<Integer> silenceSeconds, Optional<Path> record) {

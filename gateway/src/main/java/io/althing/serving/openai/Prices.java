@@ -2,7 +2,12 @@ package io.althing.serving.openai;
 
 import java.math.BigDecimal;
 
-/** What a million tokens cost, in any currency. */
+/**
+ * What a million tokens cost, in any currency.
+ *
+ * @param input The price of a million tokens of prompts. Range: 0 or more.
+ * @param output The price of a million generated tokens. Range: 0 or more.
+ */
 public record Prices(BigDecimal input, BigDecimal output) {
     /** @throws IllegalArgumentException if one is below 0 */
     public Prices {

@@ -59,7 +59,8 @@ final class ModelWatch {
         this.gauges = Stream.of(Metric.values())
                 .map(metric -> Gauge.builder("althing.stable.degraded", () -> degraded.contains(metric) ? 1 : 0)
                         .tags("model", model.value(), "metric", metric.word())
-                        .description("1 while the stable version is worse than its own past or its slo")
+                        .description("1 while the stable version is worse than its own past or its slo."
+                                + " Labels: model, metric.")
                         .register(meters))
                 .toList();
     }

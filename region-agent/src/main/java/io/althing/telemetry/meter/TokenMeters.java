@@ -41,19 +41,25 @@ final class TokenMeters {
     private Meter register(String metric) {
         return switch (metric) {
             case MetricNames.TOKEN_MILLIS -> Timer.builder("althing.gateway.token").tags(tags)
-                    .description("the time for each token after the first").publishPercentileHistogram()
+                    .description("An answer's time for each token after the first. Labels: model, version, arm.")
+                    .publishPercentileHistogram()
                     .maximumExpectedValue(Duration.ofSeconds(2)).register(registry);
-            case MetricNames.INPUT_TOKENS -> counter("input.tokens", "tokens that the model read");
-            case MetricNames.OUTPUT_TOKENS -> counter("output.tokens", "tokens that the model wrote");
-            case MetricNames.COST -> counter("cost", "what the tokens cost, by the backend's prices");
-            case MetricNames.TRUNCATED -> counter("truncated", "answers cut at the limit of their length");
-            case MetricNames.INVALID_JSON -> counter("invalid.json", "answers that should be JSON and are not");
+            case MetricNames.INPUT_TOKENS ->
+                counter("althing.gateway.input.tokens", "Tokens of prompts. Labels: model, version, arm.");
+            case MetricNames.OUTPUT_TOKENS ->
+                counter("althing.gateway.output.tokens", "Generated tokens. Labels: model, version, arm.");
+            case MetricNames.COST -> counter("althing.gateway.cost",
+                    "The cost of the tokens, by the backend's prices. Labels: model, version, arm.");
+            case MetricNames.TRUNCATED -> counter("althing.gateway.truncated",
+                    "Answers that were cut at their length limit. Labels: model, version, arm.");
+            case MetricNames.INVALID_JSON -> counter("althing.gateway.invalid.json",
+                    "Answers that should be JSON and are not. Labels: model, version, arm.");
             default -> throw new IllegalArgumentException("the gateway does not measure " + metric);
         };
     }
 
     private Counter counter(String name, String description) {
-        return Counter.builder("althing.gateway." + name).tags(tags).description(description).register(registry);
+        return Counter.builder(name).tags(tags).description(description).register(registry);
     }
 
     void remove() {

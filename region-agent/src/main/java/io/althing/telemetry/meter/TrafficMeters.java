@@ -30,11 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The gateway's meters: {@code althing_gateway_requests_total}, {@code althing_gateway_errors_total}, {@code althing_gateway_refused_total} and
- * {@code althing_gateway_latency_seconds} by model, version and arm ({@code stable}, {@code canary}, {@code explicit}), and
- * {@code althing_gateway_answering_seconds}, the version's own part of it, with {@link Thinning} and without {@link QuickFailures};
- * {@code althing_gateway_overloaded_total} and {@code althing_gateway_turned_away_total} by model; {@code althing_gateway_mirrored_total} by model, and whether both versions answered the same; {@code althing_traffic_weight}, the share of each version between 0 and 1.
- * {@code althing_feedback_total} counts labels and business metrics by model and by the status that their sender got. A language model also has {@link TokenMeters}.
+ * The gateway's meters. A version's own time is taken with {@link Thinning} and without {@link QuickFailures}. A language model also has {@link TokenMeters}.
  * Testers count as {@code explicit}, for they choose their version. Rollouts are not a tag, and of the versions that are no longer loaded only each model's last has
  * series, so that their number stays small.
  */
@@ -124,19 +120,26 @@ public final class TrafficMeters implements TrafficObserver {
     private ArmMeters meter(ArmKey key) {
         Tags tags = Tags.of("model", key.model().value(), "version", key.version().value(), "arm", key.armWord());
         Counter requests = Counter.builder("althing.gateway.requests").tags(tags)
-                .description("requests answered or failed").register(meters);
+                .description("Requests that a version answered or failed. Labels: model, version, arm.")
+                .register(meters);
         Counter errors = Counter.builder("althing.gateway.errors").tags(tags)
-                .description("requests the version failed, even if stable answered in its place").register(meters);
+                .description("Requests that a version failed, even if the stable version answered in its place."
+                        + " Labels: model, version, arm.")
+                .register(meters);
         Counter refused = Counter.builder("althing.gateway.refused").tags(tags)
-                .description("requests refused as their callers' mistakes, which count for no version")
+                .description("Requests that got 400 as the caller's mistake, which is no failure of a version."
+                        + " Labels: model, version, arm.")
                 .register(meters);
         Timer latency = Timer.builder("althing.gateway.latency").tags(tags)
-                .description("from the whole request received to the answer ready, or to a stream's first token")
+                .description("The time that callers wait for an answer, or for a stream's first token."
+                        + " Labels: model, version, arm.")
                 .publishPercentileHistogram()
                 .maximumExpectedValue(LAST_BUCKET)
                 .register(meters);
         Timer answering = Timer.builder("althing.gateway.answering").tags(tags)
-                .description("the same without the time that requests waited for others").publishPercentileHistogram()
+                .description("The version's own part of the latency, without time in queues and without quick"
+                        + " failures. Its buckets go from 0.01 ms to 70 s. Labels: model, version, arm.")
+                .publishPercentileHistogram()
                 .minimumExpectedValue(FIRST_BUCKET).serviceLevelObjectives(CALLERS_FIRST_BUCKET)
                 .maximumExpectedValue(LAST_BUCKET)
                 .register(meters);
@@ -179,24 +182,35 @@ public final class TrafficMeters implements TrafficObserver {
 
     @Override
     public void mirrored(ModelName model, RolloutId rollout, boolean alike) {
-        meters.counter("althing.gateway.mirrored", "model", model.value(), "answers", alike ? "same" : "different")
+        Counter.builder("althing.gateway.mirrored")
+                .tags("model", model.value(), "answers", alike ? "same" : "different")
+                .description("Mirrored requests, by whether both answers agree: same or different."
+                        + " Labels: model, answers.")
+                .register(meters)
                 .increment();
     }
 
     @Override
     public void overloaded(ModelName model) {
-        meters.counter("althing.gateway.overloaded", "model", model.value()).increment();
+        Counter.builder("althing.gateway.overloaded").tag("model", model.value())
+                .description("Requests that were refused because too many were waiting. Labels: model.")
+                .register(meters).increment();
     }
 
     @Override
     public void turnedAway(ModelName model) {
-        meters.counter("althing.gateway.turned.away", "model", model.value()).increment();
+        Counter.builder("althing.gateway.turned.away").tag("model", model.value())
+                .description("Requests that got no answer without a version's fault: the model was not loaded,"
+                        + " or the gateway or the model's server was overloaded. Labels: model.")
+                .register(meters).increment();
     }
 
     private Map<Fate, Counter> feedbackCounters(ModelName model) {
         return Stream.of(Fate.values()).collect(Collectors.toMap(fate -> fate,
                 fate -> Counter.builder("althing.feedback").tags("model", model.value(), "status", fate.word())
-                        .description("labels and business metrics, by the answer to their sender").register(meters)));
+                        .description("Labels and business metrics, by the status that their sender got."
+                                + " Labels: model, status.")
+                        .register(meters)));
     }
 
     @Override
@@ -223,6 +237,7 @@ public final class TrafficMeters implements TrafficObserver {
         return new Weight(weight, Gauge
                 .builder("althing.traffic.weight", weight, basisPoints -> basisPoints.get() / (double) BasisPoints.FULL)
                 .tags("model", model.value(), "version", version.value())
-                .description("share of the model's traffic meant for the version, 0 to 1").register(meters));
+                .description("A version's actual weight in this gateway, 0 to 1. Labels: model, version.")
+                .register(meters));
     }
 }

@@ -16,7 +16,7 @@ public final class PrometheusCluster {
     /** Adds {@code althing_agent_cluster}. */
     public static void show(MeterRegistry meters, String cluster) {
         Gauge.builder("althing.agent.cluster", () -> 1).tag(LABEL, cluster)
-                .description("always 1; the label names the agent's cluster").register(meters);
+                .description("Always 1; it names the agent's cluster. Labels: althing_cluster.").register(meters);
     }
 
     /** Leaves other clusters' agents out of an expression that selects the gateway's meters or their times; any other stays as it is. */

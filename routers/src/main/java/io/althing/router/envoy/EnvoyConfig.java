@@ -7,13 +7,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The field {@code envoy}; docs/guides/envoy.md has its fields.
+ * The field {@code envoy} of a backend.
  *
- * @param listen where Envoys ask for their routes and send their logs
- * @param server host and port of a version's servers
- * @param path with which a model's requests begin
- * @param ready the path at which a server says that it is ready
- * @param token file with what Envoys must have in their node's metadata
+ * @param listen {@code HOST:PORT} at which Envoys ask for routes and send their logs, without TLS. Entries with the same {@code listen} must have
+ *        equal fields.
+ * @param server {@code HOST:PORT} of a version's servers, with {@code $version} or {@code $reference}, such as
+ *        {@code $model-$version.models.internal:8000}. Envoy balances over all addresses of the name.
+ * @param path The path below which a model's requests come. It must name {@code $model}. Default: {@code /v2/models/$model}.
+ * @param ready The path at which a server answers 200 once it is ready. It may name {@code $model} and {@code $version}. Default:
+ *        {@code /v2/health/ready}.
+ * @param timeoutSeconds How long a whole answer may take. Range: 1 to 3600. Default: 10.
+ * @param token A file with the token that each Envoy must have as {@code token} in its node's metadata. It is needed unless {@code listen} is on
+ *        loopback.
  */
 public record EnvoyConfig(String listen, String server, Optional<String> path, Optional<String> ready,
         Optional<Integer> timeoutSeconds, Optional<Path> token) implements RouterConfig {

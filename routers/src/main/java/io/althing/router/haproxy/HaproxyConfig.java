@@ -7,11 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The field {@code haproxy}; docs/guides/haproxy.md has its fields.
+ * The field {@code haproxy} of a backend.
  *
- * @param sockets the runtime API of each HAProxy: a path, or host and port
- * @param map the file with the splits, by the path that HAProxy knows it by
- * @param listen where the HAProxys send their logs
+ * @param sockets The runtime API of each HAProxy, at level {@code admin}: an absolute path, or {@code HOST:PORT}. Required.
+ * @param map The absolute path of the map with the splits, as in HAProxy's configuration.
+ * @param listen {@code HOST:PORT} at which the agent takes logs, from its own machine and the hosts in {@code sockets}. Entries with the same
+ *        {@code listen} must have equal fields.
  */
 public record HaproxyConfig(List<String> sockets, Path map, String listen) implements RouterConfig {
     /** @throws IllegalArgumentException if a field is wrong */

@@ -5,10 +5,17 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The field {@code kubernetes} of an entry in {@code backends}; docs/reference/agent.md has the fields.
+ * The field {@code kubernetes} of a backend.
  *
- * @param route empty where the agent's own gateway splits the traffic
- * @param files where pods reach this agent to fetch a version's files
+ * @param template A YAML file with a Deployment and a Service, or an InferenceService. It is read for each version.
+ * @param route What splits the traffic: {@code HTTPRoute/NAME}, {@code GRPCRoute/NAME} or {@code InferenceService}. {@code NAME} may have
+ *        {@code $model}. Default: the agent's gateway.
+ * @param namespace The namespace of the workloads and the route. Default: that of the credentials.
+ * @param files For versions with files: where pods reach the agent, such as {@code http://us-1-files:7704}. The agent listens at that port of
+ *        {@code gateway.host}.
+ * @param fetchImage The image of the init container that fetches the files. It needs {@code sh}, {@code wget} and {@code sha256sum}. Default:
+ *        {@code busybox:1.37}.
+ * @param kubeconfig A file with the credentials for Kubernetes. Default: the pod's service account.
  */
 public record KubernetesConfig(Path template, Optional<String> route, Optional<String> namespace, Optional<URI> files,
         Optional<String> fetchImage, Optional<Path> kubeconfig) {

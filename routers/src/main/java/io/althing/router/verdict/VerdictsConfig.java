@@ -8,10 +8,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The field {@code verdicts}: a controller runs the versions and moves the traffic, and asks the agent before each step.
+ * The field {@code verdicts} of a backend: a controller runs the versions and moves the traffic, and asks the agent before each step.
  *
- * @param host all addresses by default
- * @param token a file with the token that the controller shows
+ * @param host The address to listen on. Default: all addresses.
+ * @param port The port at which the controller asks. Range: 1 to 65535.
+ * @param token A file with the controller's token of at least 16 characters.
  */
 public record VerdictsConfig(Optional<String> host, int port, Path token) implements RouterConfig {
     /** @throws IllegalArgumentException if the port is none */

@@ -17,26 +17,32 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What {@code althing agent --config} reads. Relative paths are relative to the file.
+ * What {@code althing agent --config} reads. Relative paths are relative to the file. The comments on the components here and in the nested records
+ * are the text of docs/reference/agent.md.
  *
- * @param api base of its own region's API
- * @param authorities who may issue certificates for this cluster's nodes, PEM; left out where the API's certificate is a public one
- * @param token a file with the agent's token on one line, for its owner only
- * @param key the region's private key
- * @param policy the region's policy file; read again when it changes
- * @param data this agent's own directory: journal, fences, artifacts
- * @param operations where labels and telemetry come in and status and metrics are read; nowhere if it is left out
- * @param upstream base of a server that speaks the Open Inference Protocol v2 and runs the models in place of the embedded runtime;
- *        {@code $model} and {@code $version} in it stand for the registry's names
- * @param router where to POST traffic targets, if the user's own service splits the traffic in place of the gateway; such a service
- *        sends in what it observes by {@code POST /v1/telemetry} and {@code POST /v1/feedback} on the operations port
- * @param command starts a server for each version, which {@code upstream} then asks; see {@link BackendConfig}
- * @param modelMemory how many MiB of memory the process of a model's version may use; 4096 by default
- * @param prometheus where requests, errors and latencies are asked for, in place of the agent's own counts
- * @param name of this agent, where its region has several; {@code $hostname} stands for the machine's
- * @param upstreamRequests how many requests {@code upstream} gets at a time for each version, 1 to 64; 64 by default
- * @param otherNodes bases of the APIs to use while {@code api} fails; by default those that the own node names
- * @param backends the first that selects a model says how it is served; the fields above are for all other models
+ * @param region The agent's region.
+ * @param api The API of that region's node. A path in it is ignored.
+ * @param token A file with the agent's token on one line; mode 600. It is read again when it changes.
+ * @param key A file with the region's private key.
+ * @param policy The region's policy file. It is read again when it changes.
+ * @param data The agent's own directory: its journal, fences, artifacts, analyses and last view of the registry.
+ * @param gateway The port for users. It offers only inference and health.
+ * @param operations The port for labels, telemetry, status, metrics and requests to a single version. Without it, canaries are judged by errors and
+ *        latency alone.
+ * @param upstream As in {@code backends}, for the models that no entry selects.
+ * @param router As in {@code backends}, for the models that no entry selects.
+ * @param prometheus Reads requests, errors and latencies from Prometheus, for the models that no entry of {@code backends} selects. Default: the
+ *        agent's own counts.
+ * @param authorities A PEM file with the authorities that may issue certificates for the cluster's nodes. Default: public authorities.
+ * @param command As in {@code backends}, for the models that no entry selects.
+ * @param modelMemory As in {@code backends}, for the models that no entry selects. Default: 4096.
+ * @param name The agent's name if the region has several: a letter or digit, then up to 63 letters, digits, dots, dashes or underscores.
+ *        {@code $hostname} stands for the machine's name.
+ * @param upstreamRequests As in {@code backends}, for the models that no entry selects. Default: found by the gateway.
+ * @param otherNodes The APIs to use while {@code api} is down, takes over a second or has no quorum; {@code []} for none. They know the agent by the
+ *        region's key, so its token stays in the region. Default: those that its node names.
+ * @param backends Where models run, who splits their traffic, and where their numbers come from. The first entry that selects a model applies, and
+ *        inherits nothing. Default: ONNX in the agent.
  */
 public record AgentConfig(String region, URI api, Path token, Path key, Path policy, Path data, Gateway gateway,
         Optional<Operations> operations,
@@ -110,12 +116,14 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
     /**
      * Where users are served.
      *
-     * @param proxy a file with the token by which the proxy in front proves itself, which then says whom a request is for
-     * @param trustCallers whether every caller may say so
-     * @param certificate of this port, PEM, with any intermediate ones; plain HTTP without it
-     * @param key of the certificate, PEM
-     * @param timeoutSeconds how long a request may take, 1 to 60; 10 by default
-     * @param advertise the base at which the region's other agents reach this port; by default an address of this machine
+     * @param host The address to listen on.
+     * @param port The port to listen on. Range: 0 to 65535.
+     * @param proxy A file with the token that lets your proxy name the user of a request.
+     * @param trustCallers Lets every caller name the user. It excludes {@code proxy}. Default: {@code false}.
+     * @param certificate The port's certificate, followed by its intermediates, in PEM. It is read again when it changes. Default: plain HTTP.
+     * @param key That certificate's key. Give both or neither.
+     * @param timeoutSeconds How long a request may take; then the caller gets 504. Range: 1 to 60. Default: 10.
+     * @param advertise Where the region's other agents reach this port, such as {@code http://10.0.0.7:7702}. Default: an address of this machine.
      */
     public record Gateway(String host, int port,
             Optional<Path> proxy, Optional<Boolean> trustCallers, Optional<Path> certificate, Optional<Path> key,
@@ -158,10 +166,11 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
     /**
      * A listener that asks for a token.
      *
-     * @param host 127.0.0.1 by default
-     * @param token a file with the token on one line, for its owner only
-     * @param certificate of this port, PEM, with any intermediate ones; plain HTTP without it
-     * @param key of the certificate, PEM
+     * @param host The address to listen on. Default: {@code 127.0.0.1}.
+     * @param port The port to listen on. Range: 0 to 65535.
+     * @param token A file with a token of at least 16 characters, such as from {@code openssl rand -hex 24}; mode 600.
+     * @param certificate The port's certificate, as for {@code gateway}. Default: plain HTTP.
+     * @param key That certificate's key. Give both or neither.
      */
     public record Operations(Optional<String> host, int port,
             Path token, Optional<Path> certificate, Optional<Path> key) {
@@ -212,15 +221,16 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
     /**
      * A Prometheus server that has counters of both arms.
      *
-     * @param server its base, for example {@code http://127.0.0.1:9090}
-     * @param requests PromQL of the counter of requests, with {@code $model} and {@code $arm}; the gateway's own by default
-     * @param errors of failed requests
-     * @param latency of a histogram
-     * @param latencyUnit s or ms
-     * @param queries further metrics, by their names in policies
-     * @param timeoutSeconds of one question, 1 to 60; 5 by default
-     * @param headers a file with the headers that the server asks for, one a line, for its owner only
-     * @param delaySeconds how old the counters are that it is asked for, so that remote write has brought all of them; 0 to 300, 0 by default
+     * @param server The server, such as {@code http://127.0.0.1:9090}, without a password or a query.
+     * @param requests PromQL for the counter of requests, with {@code $model} and {@code $arm} or {@code $version}. Default: the gateway's.
+     * @param errors PromQL for the counter of failed requests. Default: the gateway's.
+     * @param latency PromQL for a histogram of latencies. Default: the gateway's.
+     * @param timeoutSeconds The time limit of one query. Range: 1 to 60. Default: 5.
+     * @param headers A file with headers for the server, one a line, such as {@code X-Scope-OrgID: team}; mode 600.
+     * @param delaySeconds Queries the counters as they were so long ago. Use 30 or more with remote write or VictoriaMetrics. Range: 0 to 300.
+     *        Default: 0.
+     * @param latencyUnit The unit of {@code latency}: {@code s} or {@code ms}. Default: {@code s}.
+     * @param queries Further metrics, by their names in the policy. Each has one of {@code histogram}, {@code counter} and {@code value}.
      */
     public record Prometheus(URI server, Optional<String> requests,
             Optional<String> errors, Optional<String> latency, Optional<Integer> timeoutSeconds,

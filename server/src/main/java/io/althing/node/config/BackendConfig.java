@@ -25,10 +25,37 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * An entry of {@code backends} in the agent's configuration; docs/reference/agent.md has the fields.
+ * An entry of {@code backends} in the agent's configuration.
  *
- * @param models names, or prefixes followed by {@code *}
- * @param tags {@code KEY} or {@code KEY=VALUE}; a model with one of them is selected, too
+ * @param models Names, or prefixes followed by {@code *}. An entry that selects a model also selects its segments.
+ * @param tags Also the models with one of these tags, each {@code KEY} or {@code KEY=VALUE}. An entry needs {@code models} or {@code tags}. Tags are
+ *        read when a version is loaded or an entry changes.
+ * @param upstream The server that runs the versions, without a query. It may name {@code $model}, {@code $version} and {@code $reference}, and with
+ *        {@code command} also {@code $port}. Default: ONNX in the agent.
+ * @param protocol What the server speaks. {@code oip} is the Open Inference Protocol v2 over HTTP, and {@code grpc} the same over gRPC. Default:
+ *        {@code oip}.
+ * @param command A program and its arguments that start the server for each version. They may name {@code $model}, {@code $version},
+ *        {@code $reference}, {@code $port}, {@code $file} and {@code $directory}. With {@code $reference}, whoever may register versions chooses what
+ *        it runs.
+ * @param servedAs The server's name for a version that is no reference, such as {@code $model-$version}. Default: the registry's names.
+ * @param credentials A file with a bearer token for the server, or with headers, one a line; mode 600. They replace the caller's headers of those
+ *        names, so authenticate callers in front of the gateway. A change applies within a second.
+ * @param loadSeconds How long a version may be loading before it fails. The stable version serves meanwhile. Range: 1 to 86400. Default: 120; 300
+ *        with {@code command}; 600 with {@code kubernetes}.
+ * @param timeoutSeconds How long the server may take for an answer. Range: 1 to 3600. Default: the gateway's; 600 for {@code openai}.
+ * @param upstreamRequests How many requests the server gets at a time for each version. Range: 1 to 64, or to 8192 for {@code openai}. Default: found
+ *        by the gateway; 8192 for {@code openai}.
+ * @param modelMemory For ONNX in the agent: the MiB that each version's process may use. Range: 256 or more. Default: 4096.
+ * @param router Your own service, which gets the target weights by POST, runs the versions and splits the traffic. An entry has at most one of
+ *        {@code upstream}, {@code router}, {@code envoy}, {@code haproxy}, {@code verdicts} and {@code kubernetes}.
+ * @param prometheus Reads this entry's requests, errors and latencies from Prometheus. It has the fields of the top-level {@code prometheus}.
+ *        Default: the agent's own counts.
+ * @param openai Prices, time limits and recording, with {@code protocol: openai}.
+ * @param envoy Lets Envoy split the traffic.
+ * @param haproxy Lets HAProxy split the traffic.
+ * @param verdicts Lets Argo Rollouts or Flagger move the traffic, and ask the agent before each step.
+ * @param kubernetes Runs each version as a workload. Without its own route, the entry may have a server's fields, such as {@code protocol}, and the
+ *        server's name for a version is the model's.
  */
 public record BackendConfig(Optional<List<String>> models, Optional<List<String>> tags, Optional<URI> upstream,
         Optional<Protocol> protocol, Optional<List<String>> command, Optional<String> servedAs,

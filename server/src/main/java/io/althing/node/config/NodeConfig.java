@@ -20,17 +20,22 @@ import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 /**
- * What {@code althing node --config} reads. Relative paths are relative to the file.
+ * What {@code althing node --config} reads. Relative paths are relative to the file. The comments on the components here and in the nested records
+ * are the text of docs/reference/node.md.
  *
- * @param node its name in the genesis file, or a new one if it joins later
- * @param region where it stands
- * @param genesis the genesis file
- * @param data this node's own directory
- * @param tokens the file with the digests of the tokens it accepts, for its owner only
- * @param audit how it signs the audit log
- * @param transport how it proves to its peers who it is
- * @param webhooks who is told of events; the same at every node
- * @param artifacts how it stores the files of models
+ * @param node The node's name in {@code genesis.json}, or a name that the cluster has never had if the node joins later. A lower-case letter, then up
+ *        to 62 lower-case letters, digits or dashes.
+ * @param region The node's region; for a seed, the one in {@code genesis.json}. A lower-case letter, then up to 47 lower-case letters, digits or
+ *        dashes.
+ * @param genesis The cluster's {@code genesis.json}, which names the cluster, its first nodes (the seeds) and its first public keys.
+ * @param data The node's own data directory, created if missing. {@code ~} and {@code $VARIABLE} are not expanded.
+ * @param tokens The file with the digests of the initial tokens; mode 600. It is read again when it changes.
+ * @param raft Replication.
+ * @param api The HTTP API and the console.
+ * @param audit The audit log's keys and storage.
+ * @param transport How the node proves its identity to other nodes. Default: mutual TLS 1.3.
+ * @param webhooks Receivers of events. Give every node the same list.
+ * @param artifacts How the files of models are stored. Default: on the disk.
  */
 public record NodeConfig(String node, String region,
         Path genesis, Path data,
@@ -51,8 +56,10 @@ public record NodeConfig(String node, String region,
     /**
      * The files of models.
      *
-     * @param maxBytes the largest upload; 4 GiB by default
-     * @param pricePerGibMonth in any currency, for reports
+     * @param maxBytes The largest file that this node takes as an upload. Copies from other nodes have no limit. Range: 1 or more. Default:
+     *        4294967296 (4 GiB).
+     * @param pricePerGibMonth The price of 1 GiB for a month in any currency, such as {@code 0.023}, for {@code althing artifact usage}.
+     * @param s3 A bucket that holds this node's artifacts. Credentials are found as the AWS SDK finds them.
      */
     public record Artifacts(Optional<Long> maxBytes, Optional<BigDecimal> pricePerGibMonth, Optional<S3> s3) {
         /** Checks the numbers. */
@@ -67,11 +74,12 @@ public record NodeConfig(String node, String region,
     }
 
     /**
-     * A bucket for artifacts. Credentials are found as the AWS SDK finds them.
+     * A bucket for artifacts.
      *
-     * @param url {@code s3://BUCKET} or {@code s3://BUCKET/PREFIX}
-     * @param endpoint a server other than Amazon's
-     * @param cacheBytes how much stays on the disk too; 10 GiB by default
+     * @param url {@code s3://BUCKET} or {@code s3://BUCKET/PREFIX}.
+     * @param region The bucket's region, such as {@code eu-west-1}.
+     * @param endpoint The address of another S3 server. Default: Amazon's.
+     * @param cacheBytes How much of the bucket's content also stays on the disk. Range: 0 or more. Default: 10737418240 (10 GiB).
      */
     public record S3(String url, String region, Optional<URI> endpoint, Optional<Long> cacheBytes) {
         /** Checks the addresses and the number. */
@@ -96,13 +104,18 @@ public record NodeConfig(String node, String region,
     /**
      * Replication.
      *
-     * @param listen host:port for its peers
-     * @param dial where a peer is reached if not at the address genesis gives, node to host:port
-     * @param timing regional (to 30 ms) by default, continental (to 100 ms) or global (to 250 ms)
-     * @param advertise host:port at which the others reach a node that is no seed; {@code listen} by default
-     * @param join members, each node.region@host:port, that a node which is no seed asks before its first start; the seeds by default
-     * @param replaces the node whose place this one takes; it cosigns only once that one is no member
-     * @param lost members for which an upgrade does not wait
+     * @param listen {@code HOST:PORT} on which the node listens for other nodes.
+     * @param dial Node names with {@code HOST:PORT}, for members that this node reaches at another address than their own, as through NAT or a relay.
+     *        Name their APIs in {@code api.peers}.
+     * @param timing The distance between the voters: up to 30, 100 or 250 ms. An election begins after 1 to 2 s, 2.5 to 4 s or 5 to 7.5 s without a
+     *        leader. A connection may take 1, 2 or 3 s, and a request 5, 5 or 10 s. Default: {@code regional}.
+     * @param advertise {@code HOST:PORT} at which the others reach a node that is not a seed. A seed's address is in {@code genesis.json}. Default:
+     *        {@code raft.listen}.
+     * @param join Members, each {@code NODE.REGION@HOST:PORT}, that a node which is not a seed asks before its first start. A majority of them must
+     *        answer. Default: the seeds.
+     * @param replaces The node that this one replaces. This node cosigns only after that one has been removed. {@code althing cluster replace} writes
+     *        it.
+     * @param lost Members for which an upgrade does not wait.
      */
     public record Raft(String listen, SortedMap<String, String> dial, Optional<Timing> timing,
             Optional<String> advertise, List<String> join, Optional<NodeId> replaces, List<NodeId> lost) {
@@ -119,13 +132,15 @@ public record NodeConfig(String node, String region,
     }
 
     /**
-     * Somebody who is told of events over HTTP.
+     * A receiver of events over HTTP.
      *
-     * @param name under which the cluster remembers how far it was told
-     * @param format how it is told; signed CloudEvents if left out
-     * @param events which kinds, such as {@code rollout-moved}; what is usual for the format if left out
-     * @param secret a file with the secret that signs what is sent, for its owner only; PagerDuty's integration key
-     * @param anywhere true to allow an address in a private network
+     * @param name A unique name of 1 to 64 lower-case letters, digits or dashes. The cluster records the receiver's progress under it.
+     * @param url The receiver, {@code http} or {@code https}.
+     * @param format What the receiver reads. Default: {@code cloudevents}.
+     * @param events The kinds of events to send, such as {@code rollout-moved}. Only for {@code cloudevents} and {@code slack}. Default: depends on
+     *        the format.
+     * @param secret A file with the signing secret, integration key or bearer token; mode 600. {@code cloudevents} and {@code pagerduty} need one.
+     * @param anywhere Allows an address in a private network or on this machine. Default: {@code false}.
      */
     public record Hook(String name, URI url,
             Optional<HookFormat> format, List<String> events, Optional<Path> secret, Optional<Boolean> anywhere) {
@@ -142,18 +157,26 @@ public record NodeConfig(String node, String region,
     /**
      * The HTTP API.
      *
-     * @param host the address to listen on
-     * @param peers bases of the other nodes' APIs; see {@link MemberApis} for members that join later
-     * @param token the file with the token that this node shows the others
-     * @param anonymous what callers without a token may read: nothing by default, audit-log or everything
-     * @param certificate its certificate and intermediate ones, PEM, if not the node's own of {@code transport}
-     * @param key the certificate's key
-     * @param certificateFor the host names for which it is shown, while other callers get the node's own; empty if it is for every caller
-     * @param plaintext true to speak plain HTTP, to a proxy of one's own that speaks TLS
-     * @param openId an identity provider whose tokens are taken as well
-     * @param loopback a port of 127.0.0.1 on which the API and its pages are to be had over plain HTTP too, for browsers on this machine
-     * @param mlflowWebhooksAnywhere whether webhooks made through MLflow's API may send into private networks
-     * @param mlflowSources hosts and folders outside Althing from which versions may be registered
+     * @param host The address to listen on.
+     * @param port Use the port after that of {@code raft.listen}, where other nodes look for the API of a new member. Range: 0 to 65535.
+     * @param peers The other nodes' APIs, for model files, cosignatures, comparing replicas and the console. The node also tells them to its agents.
+     *        Delete an address when its node leaves, since it is still sent {@code api.token}.
+     * @param token A file with the token that this node presents to those APIs; mode 600.
+     * @param anonymous What callers without a token may read besides health and the API's description: no more, also {@code /audit/}, or everything,
+     *        models included. They can change nothing. Default: {@code nothing}.
+     * @param certificate Another certificate for the API, followed by its intermediates, in PEM. Default: the node's.
+     * @param key That certificate's key. Give both or neither. Default: the node's.
+     * @param certificateFor Whole host names for which {@code api.certificate} is presented; other callers get the node's certificate. It needs TLS
+     *        in both {@code api} and {@code transport}. Default: every caller.
+     * @param plaintext Serves plain HTTP, for a proxy that adds TLS. Nodes, agents and commands then need the proxy's address. Default:
+     *        {@code false}.
+     * @param openId An OpenID Connect provider whose tokens are accepted too. People in none of the groups may read.
+     * @param loopback A port on 127.0.0.1 that also serves the API and the console over plain HTTP, for browsers or a proxy on this machine. Range: 0
+     *        to 65535.
+     * @param mlflowWebhooksAnywhere Allows webhooks that were made through MLflow's API to send into private networks or to this machine. Default:
+     *        {@code false}.
+     * @param mlflowTracking The MLflow tracking server that the node asks about logged models.
+     * @param mlflowSources Hosts and folders outside Althing from which MLflow's clients may register versions.
      */
     public record Api(String host, int port,
             List<URI> peers, Optional<Path> token, Optional<Anonymous> anonymous, Optional<Path> certificate,
@@ -197,11 +220,13 @@ public record NodeConfig(String node, String region,
     /**
      * An identity provider (OpenID Connect).
      *
-     * @param issuer of its tokens, such as {@code https://id.example.com/realms/town}
-     * @param audience that tokens must be made for
-     * @param name claim with people's pseudonymous ids; {@code sub} by default
-     * @param groups claim with people's groups, dots between levels, such as {@code realm_access.roles}; {@code groups} by default
-     * @param operators groups whose members are operators; likewise approvers and admins. Everybody else may read
+     * @param issuer The issuer of the tokens, such as {@code https://id.example.com/realms/town}.
+     * @param audience The audience that tokens must name.
+     * @param name The claim with a person's pseudonymous id. Default: {@code sub}.
+     * @param groups The claim with a person's groups, with dots between levels, such as {@code realm_access.roles}. Default: {@code groups}.
+     * @param operators Groups whose members are operators.
+     * @param approvers Groups whose members are approvers.
+     * @param admins Groups whose members are admins.
      */
     public record SignOn(URI issuer, String audience,
             Optional<String> name, Optional<String> groups, List<String> operators, List<String> approvers,
@@ -236,12 +261,13 @@ public record NodeConfig(String node, String region,
     }
 
     /**
-     * The audit log's signatures.
+     * The audit log's keys and storage.
      *
-     * @param log the file with the log's private key
-     * @param policies the directory with the trust policy's versions; {@code trust} beside the genesis file if left out
-     * @param cosigner the file with the region's cosigning key, on the one node that cosigns for the region
-     * @param witnesses witnesses of other operators that are shown every checkpoint
+     * @param log The file with the log's private key; mode 600.
+     * @param policies The directory with all versions of the trust policy. Default: {@code trust} beside {@code genesis.json}.
+     * @param cosigner The file with the region's cosigning key; mode 600. Set it on one node of each region only.
+     * @param witnesses Outside witnesses, which are shown every checkpoint.
+     * @param cold A cold store for old entries. Set it on every node or on none. A node whose state lacks moved entries does not start without it.
      */
     public record Audit(Path log, Optional<Path> policies, Optional<Path> cosigner,
             List<Witness> witnesses, Optional<Cold> cold) {
@@ -252,11 +278,10 @@ public record NodeConfig(String node, String region,
     }
 
     /**
-     * Where the oldest audit entries go. One directory for all nodes, or one that holds what any node moved: a snapshot does not bring
-     * along what its maker moved.
+     * Where the oldest audit entries go.
      *
-     * @param directory laid out like the log itself
-     * @param keep how many of the newest entries stay in the node's state at least
+     * @param directory One directory for all nodes, or one that holds what any node has moved, since a snapshot leaves moved entries out.
+     * @param keep At least so many of the newest entries stay in the node's state. Range: 0 or more.
      */
     public record Cold(Path directory, long keep) {
         /** Checks the number. */
@@ -276,8 +301,8 @@ public record NodeConfig(String node, String region,
     /**
      * A witness of another operator.
      *
-     * @param url what stands before {@code /add-checkpoint}
-     * @param vkey its public key: {@code name+id+base64}
+     * @param url The witness's address, without {@code /add-checkpoint}. A user and password in it are not sent.
+     * @param vkey Its Ed25519 cosigning key, as {@code NAME+ID+BASE64}.
      */
     public record Witness(URI url, String vkey) {
         /** @throws IllegalArgumentException if the URL is no address */

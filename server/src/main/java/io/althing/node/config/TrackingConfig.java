@@ -9,7 +9,9 @@ import java.util.Optional;
 /**
  * MLflow's tracking server in a node's configuration.
  *
- * @param secret a file with a token, or with the user's password
+ * @param url The server's address, without a login or a query.
+ * @param user The user for basic authentication. It needs {@code secret}.
+ * @param secret A file with a token, or with the user's password; mode 600.
  */
 public record TrackingConfig(URI url, Optional<String> user, Optional<Path> secret) {
     /** Checks the address and the login. */

@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How nodes speak to each other: over mutual TLS 1.3 unless plaintext is asked for by name. Paths are relative to the configuration.
+ * How nodes connect to each other. Paths are relative to the configuration.
  *
- * @param security tls or plaintext
- * @param certificate the node's certificate and intermediate ones, PEM; {@code tls/node.pem} unless named
- * @param key its unencrypted PKCS#8 key, PEM; {@code tls/node.key} unless named
- * @param authorities who may issue certificates for this cluster's nodes, PEM; {@code tls/authorities.pem} unless named
+ * @param security With {@code plaintext}, anybody who reaches {@code raft.listen} can act as a member. The three files must then be left out, and the
+ *        API needs {@code api.certificate} or {@code api.plaintext}. Default: {@code tls}.
+ * @param certificate The node's certificate, followed by its intermediates, in PEM. Default: {@code tls/node.pem}.
+ * @param key Its private key: PEM, PKCS#8, not encrypted. Default: {@code tls/node.key}.
+ * @param authorities The authorities that may issue certificates for this cluster's nodes, in PEM. Default: {@code tls/authorities.pem}.
  */
 public record TransportConfig(Optional<Security> security, Optional<Path> certificate, Optional<Path> key,
         Optional<Path> authorities) {

@@ -68,12 +68,12 @@ public final class DiskWatch {
     /** Shows what the last check found. */
     public void show(MeterRegistry meters) {
         Gauge.builder("althing.disk.low", () -> full().isPresent() ? 1 : 0)
-                .description("1 while the disk is nearly full, and this node takes only what makes things safer")
+                .description("1 while under 5 % or 512 MiB are free, and the node refuses most changes.")
                 .register(meters);
         Gauge.builder("althing.disk.free", () -> last.map(room -> (double) room.usable()).orElse(Double.NaN))
-                .baseUnit("bytes").description("What this node may still write to its data directory").register(meters);
+                .baseUnit("bytes").description("Free space for the data directory.").register(meters);
         Gauge.builder("althing.disk.size", () -> last.map(room -> (double) room.total()).orElse(Double.NaN))
-                .baseUnit("bytes").description("The size of the data directory's disk").register(meters);
+                .baseUnit("bytes").description("The size of the data directory's disk.").register(meters);
     }
 
     private void safely() {

@@ -61,7 +61,7 @@ public final class CertificateWatch {
                 why -> LOG.error("the certificate files changed and cannot be used: {}; the former"
                         + " certificate stays active until they are corrected", why));
         Gauge.builder("althing.certificate.unfit", files, watched -> watched.unfit() ? 1 : 0)
-                .description("1 if the certificate files cannot be used, so that the former certificate stays active")
+                .description("1 if the certificate files cannot be used, and the previous certificate stays active.")
                 .register(meters);
         return files;
     }
@@ -73,14 +73,16 @@ public final class CertificateWatch {
         this.files = watched(files, meters, this::reload);
         this.clock = clock;
         this.certificate = MultiGauge.builder("althing.certificate.expiry").baseUnit("timestamp_seconds")
-                .description("When the certificate shown to other nodes ends, in seconds since 1970").register(meters);
+                .description("When the active certificate or its intermediate expires. Labels: serial.")
+                .register(meters);
         Gauge.builder("althing.certificate.authorities", node,
                 n -> n.certificates().map(ActiveCertificates::authorities)
                         .orElse(0))
-                .description("Authorities trusted; two while one follows another").register(meters);
+                .description("Trusted authorities; 2 while the authority is being replaced.").register(meters);
         Gauge.builder("althing.certificate.authority.expiry", node,
                 n -> n.certificates().map(c -> c.authoritiesEnd().getEpochSecond()).orElse(0L))
-                .baseUnit("timestamp_seconds").description("When the first trusted authority ends").register(meters);
+                .baseUnit("timestamp_seconds").description("When the first trusted authority expires.")
+                .register(meters);
     }
 
     /**
@@ -92,7 +94,8 @@ public final class CertificateWatch {
             Runnable reloadApi) {
         node.refused().keySet().forEach(kind -> FunctionCounter
                 .builder("althing.transport.refused", node, n -> n.refused().getOrDefault(kind, 0L)).tag("kind", kind)
-                .description("Connections and messages from other nodes, or strangers, that were refused")
+                .description("Refused connections and messages on the Raft port, by cause, such as"
+                        + " expired_certificate or wrong_identity. Labels: kind.")
                 .register(meters));
         if (node.certificates().isPresent()) {
             var watch = new CertificateWatch(node, files, Clock.systemUTC(), meters, reloadApi);
