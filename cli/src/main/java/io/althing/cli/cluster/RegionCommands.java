@@ -155,7 +155,7 @@ public final class RegionCommands {
                 RegionStatus.class, AgentViews::agents);
     }
 
-    @Command(name = "forget-agent", description = "Forget a named agent that is gone for good. One that still runs joins again.")
+    @Command(name = "forget-agent", description = "Forget a named agent that will not return. One that still runs joins again.")
     int forgetAgent(@Mixin ClusterOptions cluster, @Parameters(paramLabel = "REGION") Region region,
             @Parameters(paramLabel = "NAME", description = "the agent's name, as `althing region agents` shows it") String name) {
         ApiClient client = cluster.client("operator");

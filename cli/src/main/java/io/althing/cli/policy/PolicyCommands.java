@@ -118,7 +118,7 @@ public final class PolicyCommands {
                 (json, out) -> out.println("proposed; `althing policy show` tells when the regions have agreed"));
     }
 
-    @Command(description = "Show what a rollout would do by the active policies, or with the files in their place: who must approve, each region's steps, when it could be done, and how long the analysis takes.")
+    @Command(description = "Show what a rollout would do by the active policies, or with the files in their place: who must approve, each region's steps, when it could be done, and how long the analysis takes. The estimate takes each request for a new user, 1 user in 100 to meet an error, and 1 answer in 10 to be wrong. A real analysis may be a few times faster or slower.")
     int preview(@Mixin ClusterOptions cluster, @Parameters(index = "0", paramLabel = "MODEL") ModelName model,
             @Parameters(index = "1", paramLabel = "VERSION") VersionId version,
             @Parameters(index = "2..*", paramLabel = "FILE", arity = "0..*", description = "policy files to use in place of the active ones") List<Path> files,
