@@ -13,14 +13,26 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The links and commands of the pages at the top and under docs/ lead to something that exists. */
+/** The links and commands of the pages at the top and under docs/ lead to something that exists, and the pages stay short. */
 class ManualTest {
     private static final List<MarkdownPage> PAGES = Repository.manual();
     private static final String MONTH = "(January|February|March|April|May|June|July|August|September|October|November|December)";
     private static final Pattern DATE = Pattern
             .compile("\\b\\d{1,2}(st|nd|rd|th)?\\s" + MONTH + "\\b|\\b" + MONTH + "\\s\\d+");
     private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md(#[\\w-]+)?");
+    private static final int MOST_WORDS_TO_A_FIRST_ROLLBACK = 3_000;
+    /** What the messages and units of release 0.1.0 name. Its alerts name the chapters that {@code RELEASED_ALERTS} lists. */
+    private static final List<String> RELEASED_LINKS = Stream
+            .of("AUDIT.md", "BACKUP.md", "CERTIFICATES.md", "DRILLS.md", "INSTALL.md", "MACHINES.md", "ONNX.md",
+                    "PYTHON.md", "ROLLBACKS.md", "SECRETS.md", "SECRETS.md#replace-an-initial-token")
+            .map(link -> "docs/" + link).toList();
+    private static final String RELEASED_ALERTS = """
+            rolledback rolloutneedsperson canarylooksworse versionfails modelrefusescallers feedbackislost modelturnscallersaway noquorum
+            agentcutoff nodestopped disknearlyfull journalunwritten agenthastroubles regiononhold replicasdiffer clockwrong certificateends
+            authorityends certificateunfit auditlognotcosigned webhookrefused webhookbehind""";
 
     @Test
     void every_relative_link_image_and_anchor_exists() {
@@ -37,12 +49,28 @@ class ManualTest {
 
     @Test
     void every_page_that_the_product_or_an_alert_names_exists() {
-        List<Path> files = Stream
-                .concat(Repository.sources("main").stream(), Stream.of(ROOT.resolve("deploy/monitoring/alerts.yml")))
-                .toList();
-        assertNone(files.stream().flatMap(file -> PAGE.matcher(Repository.text(file)).results().map(MatchResult::group)
-                .filter(link -> !exists(ROOT.resolve(link.replaceFirst("#.*", "")), link))
-                .map(link -> ROOT.relativize(file) + ": " + link)).toList());
+        Stream<Path> shipped = Stream.of("api/python/althing", "deploy/compose", "deploy/helm", "deploy/monitoring",
+                "deploy/systemd").flatMap(directory -> Repository.filesUnder(ROOT.resolve(directory)).stream())
+                .filter(file -> !file.toString().endsWith(".pyc"));
+        assertNone(Stream.concat(Repository.sources("main").stream(), shipped)
+                .flatMap(file -> PAGE.matcher(Repository.text(file)).results().map(MatchResult::group)
+                        .filter(link -> !exists(link)).map(link -> ROOT.relativize(file) + ": " + link))
+                .toList());
+    }
+
+    @Test
+    void the_links_of_the_last_release_still_lead_somewhere() {
+        Stream<String> runbooks = Stream.of(RELEASED_ALERTS.split("\\s"))
+                .map(alert -> "docs/MONITORING.md#althing" + alert);
+        assertNone(Stream.concat(RELEASED_LINKS.stream(), runbooks).filter(link -> !exists(link)).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"onnx-model.md", "chat-model.md"})
+    void a_first_rollback_takes_little_reading(String guide) {
+        assertThat(Stream.of("README.md", "docs/start/" + guide, "docs/start/concepts.md").map(ROOT::resolve)
+                .map(MarkdownPage::read).mapToInt(MarkdownPage::words).sum())
+                .isLessThan(MOST_WORDS_TO_A_FIRST_ROLLBACK);
     }
 
     @Test
@@ -50,7 +78,7 @@ class ManualTest {
         Set<Path> reached = new HashSet<>();
         follow(ROOT.resolve("README.md"), reached);
         assertNone(PAGES.stream().filter(page -> !reached.contains(page.file())).map(MarkdownPage::name)
-                .filter(name -> name.startsWith("docs/")).toList());
+                .filter(name -> name.startsWith("docs/") && !RELEASED_LINKS.contains(name)).toList());
     }
 
     @Test
@@ -94,6 +122,10 @@ class ManualTest {
 
     private static Stream<String> commands(MarkdownPage page) {
         return page.code().stream().flatMap(line -> QuotedCommands.in(line).stream());
+    }
+
+    private static boolean exists(String linkFromTheTop) {
+        return exists(ROOT.resolve(linkFromTheTop.replaceFirst("#.*", "")), linkFromTheTop);
     }
 
     private static boolean exists(Path target, String link) {

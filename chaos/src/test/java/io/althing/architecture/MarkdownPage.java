@@ -15,6 +15,9 @@ record MarkdownPage(Path file, String text) {
     private static final Pattern LINK = Pattern.compile("(?m)(?:]\\(|^\\[[^]]+]: +|(?:src|href)=\")(?<it>[^)\\s\"]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(?<it>.+)$");
     private static final Pattern NAMED = Pattern.compile("<a (?:id|name)=\"(?<it>[^\"]+)\"");
+    /** A marked part, or a whole page whose first line says so. */
+    private static final Pattern GENERATED = Pattern
+            .compile("(?s)<!-- generated .*?<!-- end -->|\\A<!-- Generated(?! in part).*");
 
     static MarkdownPage read(Path file) {
         return new MarkdownPage(file, Repository.text(file));
@@ -23,6 +26,11 @@ record MarkdownPage(Path file, String text) {
     /** The path from the top of the repository. */
     String name() {
         return Repository.ROOT.relativize(file).toString();
+    }
+
+    /** The words that people wrote, as {@code wc -w} counts them: with code and the signs of tables, but without what a program generates. */
+    int words() {
+        return GENERATED.matcher(text).replaceAll("").strip().split("\\s+", -1).length;
     }
 
     /** The texts in backticks, outside code blocks. */

@@ -35,7 +35,7 @@ final class Repository {
         }
     }
 
-    private static List<Path> filesUnder(Path directory) {
+    static List<Path> filesUnder(Path directory) {
         return walk(directory, Integer.MAX_VALUE).stream().filter(Files::isRegularFile).toList();
     }
 

@@ -29,7 +29,7 @@ final class ColdTiles {
         if (!MerkleTree.rootOf(entries.stream().map(MerkleTree::leafHash).toList()).equals(root)) {
             throw new ColdStoreFault("the cold store is damaged: " + new EntryBundle(number, Tile.FULL).path()
                     + " does not lead to the log's hash; move it away, then run `althing audit archive refill DIR"
-                    + " --via REGION` with a region whose copy is whole. If there is none, see docs/guides/audit.md");
+                    + " --via REGION` with a region whose copy is whole. If there is none, see docs/operate/audit-log.md");
         }
         return entries;
     }

@@ -95,7 +95,8 @@ public final class ClusterCommands {
             }
             if (lacksCosigner(cluster, members, region, left)) {
                 cluster.progress("warning: no node that answers cosigns the audit log for " + region
-                        + ". Give one keys/" + region + ".cosigner.key as `audit.cosigner`; see docs/guides/audit.md");
+                        + ". Give one keys/" + region
+                        + ".cosigner.key as `audit.cosigner`; see docs/operate/audit-log.md");
             }
             moveAddresses(cluster, gone.get(), runningFirst(members, left));
         }
