@@ -81,11 +81,6 @@ final class Lease {
         return team.flatMap(Team::term);
     }
 
-    /** How many analyses of different users share the policy's error probabilities. Agents that hear each other have the same users. */
-    int samples() {
-        return 1 + (int) unheard().count();
-    }
-
     /** A sentence for each agent with a lease whose users do not count here. */
     private Stream<String> unheard() {
         return team.stream().flatMap(Team::others).filter(other -> !other.silent()).map(RegionAgents.Member::report)
@@ -94,7 +89,7 @@ final class Lease {
                                 + "); if it runs, let this agent reach its gateway's port, or set its `gateway.advertise`"));
     }
 
-    /** How many probations share their error probability: each gateway has its own. A named agent expects another. */
+    /** How many agents share the policy's error probabilities. A named agent expects another. */
     int agents() {
         return named() ? Math.max(2, team.map(seen -> seen.agents().members().size()).orElse(0)) : 1;
     }

@@ -143,7 +143,8 @@ public final class RegionAgent implements AutoCloseable {
             return;
         }
         session.view()
-                .ifPresent(view -> analyses.passes(now, view, session.contact().linearizable(), lease.leads(view)));
+                .ifPresent(view -> analyses.passes(now, view, session.contact().linearizable(), lease.leads(view),
+                        this::actual));
         analyses.checkIfDue(this::actual, retries, now);
         watchRecovery(now);
         Set<AgentAction> done = new HashSet<>();
@@ -209,7 +210,7 @@ public final class RegionAgent implements AutoCloseable {
         }
         lease.watch(view.get(), session.contact(), now);
         skipReported(view.get());
-        analyses.shareWith(lease.samples());
+        analyses.shareWith(lease.agents());
         learnTraffic(view.get(), now);
         retries.attempt("reading stored analyses", now, () -> analyses.recall(view.get()));
         dropUnregistered(view.get(), now);

@@ -45,20 +45,6 @@ class IdleStandbyTest extends UsersStory {
         assertThat(world.state(id)).isEqualTo(Rollout.State.ROLLED_BACK);
     }
 
-    @Test
-    void once_it_leads_it_waits_for_users_as_long_as_any_leader() throws IOException {
-        policy(QUARTER,
-                "interval: 1s, minSampleSize: 100000, maxDuration: 30s, onInconclusive: extend, onNoData: rollback",
-                ERRORS);
-        users.perTick = 2;
-        standby().users().perTick = 0;
-        RolloutId id = rollsOutFor(35);
-        world.station(AP).down = true;
-        world.passes(28_000);
-        assertThat(world.state(id)).isEqualTo(Rollout.State.RUNNING);
-        world.until("no data", () -> world.state(id) != Rollout.State.RUNNING);
-    }
-
     private RolloutId rolledBackWithoutUsers() throws IOException {
         policy(QUARTER, BRISK, ERRORS);
         standby().users().perTick = 0;

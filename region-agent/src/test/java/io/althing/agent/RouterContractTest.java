@@ -69,6 +69,24 @@ class RouterContractTest {
         assertThat(proofs.unproven(TENTH)).isEmpty();
     }
 
+    @Test
+    void a_pause_runs_only_while_the_split_is_seen(@TempDir Path directory) {
+        var story = new UsersStory(directory) {
+        };
+        story.policy(UsersStory.QUARTER, "interval: 1s, minSampleSize: 100", UsersStory.ERRORS);
+        try (World world = story.world) {
+            FakeRouter proxy = world.station(AP).router;
+            proxy.split = new SplitState(SplitState.Stage.WRITTEN, "the proxy is away", List.of());
+            story.rollsOutFor(20);
+
+            proxy.split = SplitState.SEEN;
+            world.passes(9_000);
+            assertThat(world.weight(AP)).isEqualTo(2_500);
+            world.passes(4_000);
+            assertThat(world.serves(AP, V2)).isTrue();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"'{setWeight: 0.5}', cannot set a weight", "'{mirror: 10}, {setWeight: 20}', cannot copy requests"})
     void a_policy_that_needs_more_is_refused_with_the_reason(String steps, String reason, @TempDir Path directory) {

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** A region's gateways with the real pool, bytes and telemetry, on a clock of their own and without a network. */
@@ -101,10 +102,19 @@ final class Gateways {
         }
 
         Request begins(String user) {
+            return request(user, arm -> arm.begins(user));
+        }
+
+        /** A line of a proxy's log, which tells of a request only when it is over. */
+        Request logs(String user) {
+            return request(user, arm -> arm).ends(false, "1");
+        }
+
+        private Request request(String user, UnaryOperator<TrafficObserver.ArmObserver> begin) {
             boolean canary = Bucketing.bucket(salt, user) < share.weightBasisPoints();
             var key = new ArmKey(MODEL, canary ? CANARY : STABLE, Optional.of(share.rollout()),
                     Optional.of(canary ? Arm.CANARY : Arm.STABLE));
-            return new Request("request-" + requests++, user, canary, share, pool.arm(key).begins(user));
+            return new Request("request-" + requests++, user, canary, share, begin.apply(pool.arm(key)));
         }
 
         Request ask(String user) {

@@ -3,6 +3,7 @@ package io.althing.pool;
 import static io.althing.pool.Gateways.MODEL;
 import static io.althing.pool.Gateways.ROLLOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.althing.registry.values.RolloutId;
 import io.althing.serving.gateway.FeedbackSink;
@@ -58,6 +59,16 @@ class PoolTest {
         c.roundEnds();
 
         assertThat(judged()).extracting(ArmWindow::labels).containsOnly(new LabelCounts(1, 1, 1));
+    }
+
+    @Test
+    void the_logs_of_proxies_and_their_labels_count_at_every_agent() {
+        a.logs("ann");
+        b.logs("ann");
+        c.label(b.logs("bob").label("1"));
+
+        assertThat(judged()).extracting(ArmWindow::requests, window -> window.labels().correct())
+                .containsOnly(tuple(2L, 1L));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.althing.agent.JudgedUsers;
 import io.althing.agent.analysis.RolloutAnalysis;
 import io.althing.agent.plan.AgentTime;
 import io.althing.agent.plan.AnalysisState.AnalysisResult;
+import io.althing.agent.port.SharedAlpha;
 import io.althing.serving.gateway.FeedbackSink;
 import io.althing.telemetry.count.ArmWindows;
 import java.time.Duration;
@@ -50,7 +51,10 @@ final class PooledRollout {
         this.harm = harm;
         this.weights = new int[gateways];
         this.difficulty = random.doubles(USERS).toArray();
-        region.all.forEach(_ -> analyses.add(new RolloutAnalysis(SUBJECT, 0)));
+        var subject = new RolloutAnalysis.Subject(SUBJECT.model(), SUBJECT.rollout(), SUBJECT.region(),
+                SUBJECT.policy(),
+                new SharedAlpha(gateways));
+        region.all.forEach(_ -> analyses.add(new RolloutAnalysis(subject, 0)));
     }
 
     /** The first gateway dies then, with all that the others have not read. */

@@ -49,13 +49,20 @@ final class AnalysisTime {
         storedAt = keptUntil;
     }
 
-    /** Time passed. It does not count as the analysis' own while the rollout was held up or the agent away, nor does a clock that somebody set. */
-    void passes(AgentTime now, boolean held) {
+    /**
+     * Time passed. It does not count as the analysis' own while the rollout was held up or the agent away, nor does a clock that somebody set.
+     *
+     * @param proven whether traffic shows the split; else the time is no part of the pause
+     */
+    void passes(AgentTime now, boolean held, boolean proven) {
         seenAt.ifPresent(before -> {
-            Duration still = now.since(before.nanos()).minus(LONGEST_PASS);
+            Duration passed = now.since(before.nanos());
+            Duration still = passed.minus(LONGEST_PASS);
             if (still.isPositive()) {
                 advance(new AgentTime(before.nanos() + still.toNanos(), before.wall().plus(still)), true);
-                pause.stoodStill(still);
+            }
+            if (!proven || still.isPositive()) {
+                pause.stoodStill(proven ? still : passed);
             }
         });
         advance(now, held);

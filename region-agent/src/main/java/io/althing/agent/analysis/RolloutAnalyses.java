@@ -219,12 +219,14 @@ public final class RolloutAnalyses {
     }
 
     /** Time passed. Without a current view, every rollout was held up in it. */
-    public void passes(AgentTime now, RegionView view, boolean current, boolean leads) {
+    public void passes(AgentTime now, RegionView view, boolean current, boolean leads,
+            Function<ModelName, ActualWeights> actual) {
         Set<RolloutId> held = current ? AgentPlan.waiting(view, now.wall()) : analyses.keySet();
         analyses.forEach((rollout, analysis) -> analysis.passes(now,
-                held.contains(rollout) || analysis.awaitsUsers(leads)));
+                held.contains(rollout) || analysis.awaitsUsers(leads),
+                proofs.flatMap(splits -> splits.unproven(actual.apply(analysis.subject().model()))).isEmpty()));
         view.rollouts().forEach(part -> Optional.ofNullable(analyses.get(part.rollout().id()))
-                .ifPresent(analysis -> analysis.follow(part, current, leads)));
+                .ifPresent(analysis -> analysis.follow(part, current)));
     }
 
     /** Takes the checks that are due for what is served. */

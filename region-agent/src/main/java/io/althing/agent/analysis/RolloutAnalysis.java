@@ -192,13 +192,13 @@ public final class RolloutAnalysis {
         analysis.shifting(PolicyTraits.step(subject.policy(), index, RegionPolicy.Step.Explore.class).isPresent());
     }
 
-    void passes(AgentTime now, boolean held) {
-        time.passes(now, held);
+    void passes(AgentTime now, boolean held, boolean proven) {
+        time.passes(now, held, proven);
     }
 
     /** Notes whether the step waits with its pass, or for a person's answer. */
-    void follow(RegionView.Part part, boolean viewIsCurrent, boolean leads) {
-        waiting.note(part, viewIsCurrent, leads, time.stepLasted(), troubles().keySet(),
+    void follow(RegionView.Part part, boolean viewIsCurrent) {
+        waiting.note(part, viewIsCurrent, time.stepLasted(), troubles().keySet(),
                 Signals.doubted(differences()));
     }
 

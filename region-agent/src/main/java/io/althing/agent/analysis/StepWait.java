@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 /** Follows a step while it waits with its pass, or for a person's answer. Not thread-safe. */
 final class StepWait {
     private Duration passedUntil = Duration.ZERO;
-    private Duration stoodByUntil = Duration.ZERO;
     /** The troubles that a person's answer covers. An agent that starts during a wait does not know what a person was told. */
     private Set<Blocker> covered = Set.of();
     private boolean waits = true;
@@ -29,9 +28,8 @@ final class StepWait {
     }
 
     /** @param current false while the agent is cut off, and so cannot know whether its region has asked */
-    void note(RegionView.Part part, boolean current, boolean leads, Duration stepLasted, Set<Blocker> troubles,
+    void note(RegionView.Part part, boolean current, Duration stepLasted, Set<Blocker> troubles,
             Set<String> doubted) {
-        stoodByUntil = leads ? stoodByUntil : stepLasted;
         passedUntil = part.part().stepPassed() ? stepLasted : passedUntil;
         hadPass |= part.part().stepPassed();
         lostPass = hadPass && !part.part().stepPassed();
@@ -61,6 +59,6 @@ final class StepWait {
     AnalysisState.Waiting state(Set<Blocker> troubles, Set<String> doubted, boolean doubtful, AnalysisTime time) {
         return new AnalysisState.Waiting(passedUntil, !troubles.isEmpty(), doubtful,
                 waits && (!covered.containsAll(troubles) || (asked && !doubtedBefore.containsAll(doubted))),
-                stoodByUntil, time.waited(), time.awaitsFirstUser());
+                time.waited(), time.awaitsFirstUser());
     }
 }

@@ -10,7 +10,6 @@ import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.RegionView;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.Signature;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -152,7 +151,7 @@ final class AnalysisPlan {
         boolean lacks = state.result() == AnalysisState.AnalysisResult.PARTIAL;
         // a standby may be without users while its region has many
         boolean silent = Math.min(state.stepCanary(), state.stepStable()) == 0 && now.team().leads();
-        boolean noData = silent && onNoData != RegionPolicy.OnNoData.WAIT && !letGo(part) && !tookOver(part, state)
+        boolean noData = silent && onNoData != RegionPolicy.OnNoData.WAIT && !letGo(part)
                 && (!state.counted() || overdue(part, state));
         boolean over = switch (state.result()) {
             case INCONCLUSIVE -> !(decided(part) || ripe(part, state))
@@ -179,13 +178,7 @@ final class AnalysisPlan {
     /** Whether a version has been without users for so long that the policy takes the canary back, even if the step had some before. */
     private static boolean deserted(RegionView.Part part, AnalysisState state) {
         return part.policy().analysis().onNoData() == RegionPolicy.OnNoData.ROLLBACK && !letGo(part)
-                && state.unseen().toMillis() >= longest(part) && stuck(part, state) && !tookOver(part, state);
-    }
-
-    /** Whether the agent has not led for long enough to know that its region lacks users. */
-    private static boolean tookOver(RegionView.Part part, AnalysisState state) {
-        Duration until = state.waiting().stoodByUntil();
-        return until.isPositive() && state.stepLasted().minus(until).toMillis() < longest(part);
+                && state.unseen().toMillis() >= longest(part) && stuck(part, state);
     }
 
     static boolean overdue(RegionView.Part part, AnalysisState state) {

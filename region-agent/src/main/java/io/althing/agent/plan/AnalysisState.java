@@ -107,14 +107,12 @@ public record AnalysisState(ModelName model, RolloutId rollout, int step, int we
      * @param blocked whether the step could not pass now, for another cause than missing numbers
      * @param doubtful whether a metric that looks worse than allowed would hold the step up, even if nothing else did
      * @param worsened whether the canary is worse than at an earlier time of this wait
-     * @param stoodByUntil how much of {@code stepLasted} was over when the agent last did not lead
      * @param forUsers how long the step has waited for the first user of a version, which is no part of {@code stepLasted}
      * @param awaitsFirstUser whether that user has yet to come; the step's counts may be of labels of the step before
      */
     public record Waiting(Duration passedUntil, boolean blocked, boolean doubtful, boolean worsened,
-            Duration stoodByUntil, Duration forUsers, boolean awaitsFirstUser) {
-        public static final Waiting NONE = new Waiting(Duration.ZERO, false, false, false, Duration.ZERO,
-                Duration.ZERO, false);
+            Duration forUsers, boolean awaitsFirstUser) {
+        public static final Waiting NONE = new Waiting(Duration.ZERO, false, false, false, Duration.ZERO, false);
     }
 
     /** Only an agent whose gateway splits the traffic knows that there were none. */

@@ -7,8 +7,9 @@ import io.althing.registry.evidence.LogWealth;
 import java.math.BigDecimal;
 
 /**
- * Keeps a region's error probabilities where agents judge a version by different users: each tests at its share of alpha (Bonferroni) and reports its share of
+ * Keeps a region's error probabilities where several agents judge a version: each tests at its share of alpha (Bonferroni) and reports its share of
  * the evidence of harm. That is at most the mean of all agents' e-values, and so an e-value whichever agent reports, however their users overlap.
+ * Pooled agents need it too: they cut the same users into different checks, so each makes other bets.
  */
 public record SharedAlpha(int agents) {
     /** So that evidence which reached an agent's bound reaches the policy's after rounding. */
