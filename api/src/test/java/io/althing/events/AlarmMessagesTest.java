@@ -17,7 +17,8 @@ class AlarmMessagesTest extends MessagesSetUp {
     void an_incident_lasts_as_long_as_its_alarm() {
         var pager = webhook(Format.PAGERDUTY);
         var begun = new JsonObject(told(pager, "raised",
-                new Event.AlarmRaised(DIGITS, EU, V1, Alarm.Metric.ERRORS, "errors rose", 0, Town.signed(EU)))
+                new Event.AlarmRaised(DIGITS, EU, V1, Alarm.Metric.ERRORS, "errors rose", 0, Town.signed(EU),
+                        Optional.empty()))
                 .getFirst());
         var ended = new JsonObject(told(pager, "ended", new Event.AlarmEnded(DIGITS, EU, V1, Alarm.Metric.ERRORS,
                 Alarm.End.ACCEPTED, "new users", 1, Optional.empty())).getFirst());

@@ -1,11 +1,17 @@
 package io.althing.router;
 
+import io.althing.web.OwnCertificate;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
 /** Addresses in a router's configuration, and the ports on which it listens. */
@@ -34,6 +40,40 @@ public final class Listening {
 
     private static String malformed(String field, String text) {
         return field + " must be HOST:PORT, such as 127.0.0.1:7704, not '" + text + "'";
+    }
+
+    /** Whether only this machine can reach the host; asks no name server. */
+    public static boolean isLoopback(String host) {
+        return host.matches("localhost|::1|127(\\.\\d+){3}");
+    }
+
+    /** @throws IllegalArgumentException if one of the two files is missing, or a token would cross a network in the clear */
+    public static void requireTls(String host, Optional<Path> certificate, Optional<Path> key) {
+        if (certificate.isPresent() != key.isPresent()) {
+            throw new IllegalArgumentException("certificate and key belong together: give both or neither");
+        }
+        if (certificate.isEmpty() && !isLoopback(host)) {
+            throw new IllegalArgumentException("the token would reach " + host
+                    + " in the clear; give certificate and key, or listen on 127.0.0.1");
+        }
+    }
+
+    /**
+     * A server that speaks TLS if it has the files, and follows their changes.
+     *
+     * @throws IOException if they cannot be used
+     */
+    public static HttpServer server(Vertx vertx, HttpServerOptions options, Optional<Path> certificate,
+            Optional<Path> key)
+            throws IOException {
+        if (certificate.isEmpty()) {
+            return vertx.createHttpServer(options);
+        }
+        try {
+            return new OwnCertificate(vertx, certificate.get(), key.orElseThrow()).server(options);
+        } catch (IllegalStateException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 
     /** @throws BindException if the server cannot listen */

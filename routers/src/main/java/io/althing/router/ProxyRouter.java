@@ -167,6 +167,11 @@ public abstract class ProxyRouter implements TrafficRouter {
     }
 
     @Override
+    public boolean leavesProbationToWatch() {
+        return true;
+    }
+
+    @Override
     public void close() {
         fences.close();
     }

@@ -187,7 +187,8 @@ public final class AgentMain implements AutoCloseable {
             agent.store();
         });
         AgentMeters.register(meters, agent::status);
-        closeStack.push(new AlarmLoop(new Alarms(watches, data.resolve("watches"), meters),
+        closeStack.push(new AlarmLoop(new Alarms(watches, data.resolve("watches"), meters,
+                model -> backends.of(model).steering().router().leavesProbationToWatch()),
                 new AlarmLoop.Voice(link, signer, config.name(), journal.id()), agent::view))
                 .start(new ScrapedRequests(model -> backends.of(model).steering().watched(), watches));
         gateway.page("/status", () -> agent.status().map(StatusPage::json).orElse("{}"));

@@ -1,10 +1,14 @@
 package io.althing.web;
 
 import io.althing.files.EditedText;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.ServerSSLOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,12 +31,16 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.X509KeyManager;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A server's certificate and key in two PEM files. Vert.x takes a key of another certificate, and then fails every handshake; so it gets
  * only what was found to fit. Any thread.
  */
 public final class OwnCertificate {
+    private static final Logger LOG = LoggerFactory.getLogger(OwnCertificate.class);
+    private static final long RENEWAL_MILLIS = 5_000;
     private static final List<String> KINDS = List.of("EC", "RSA", "EdDSA");
     private static final Pattern PKCS_8 = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]*)-----END");
 
@@ -91,6 +99,24 @@ public final class OwnCertificate {
             }
             throw e;
         }
+    }
+
+    /**
+     * A server that shows this certificate. Connections made after the files changed get the new one, for as long as Vert.x or the calling verticle runs.
+     *
+     * @throws IllegalStateException as {@link #read} does
+     */
+    public HttpServer server(HttpServerOptions options) {
+        HttpServer http = vertx.createHttpServer(
+                options.setSsl(true).setSslEngineOptions(new TlsEngines()).setKeyCertOptions(read()));
+        vertx.setPeriodic(RENEWAL_MILLIS, _ -> vertx.executeBlocking(this::renewed, false)
+                .compose(renewed -> renewed.isEmpty()
+                        ? Future.succeededFuture()
+                        : http.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(renewed.get()), true)
+                                .onSuccess(_ -> LOG.info("port {} uses the new certificate", http.actualPort())))
+                .onFailure(
+                        e -> LOG.error("port {} keeps its former certificate: {}", http.actualPort(), e.getMessage())));
+        return http;
     }
 
     private List<Buffer> bytes() {

@@ -20,7 +20,6 @@ import io.althing.serving.upstream.Loop;
 import io.althing.serving.upstream.Timers;
 import io.althing.web.LogThrottle;
 import io.althing.web.OwnCertificate;
-import io.althing.web.TlsEngines;
 import io.althing.web.Unexpected;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -32,7 +31,6 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.ContextInternal;
-import io.vertx.core.net.ServerSSLOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +49,6 @@ final class GatewayServer extends VerticleBase implements Relay {
     static final int IDLE_SECONDS = 120;
     /** For a body, which takes memory from others: 16 MiB over 2.5 Mbit/s. */
     private static final Duration BODY = Duration.ofSeconds(60);
-    private static final long RENEWAL_MILLIS = 5_000;
     private static final int CHUNK = 1 << 16;
     /** Of connections that wait to be accepted. */
     private static final int BACKLOG = 4_096;
@@ -121,29 +118,13 @@ final class GatewayServer extends VerticleBase implements Relay {
                 .setMaxHeaderSize(Headers.LONGEST)
                 .setReuseAddress(true).setPerFrameWebSocketCompressionSupported(false)
                 .setPerMessageWebSocketCompressionSupported(false);
-        Optional<OwnCertificate> certificate = listener.certificate()
-                .map(files -> new OwnCertificate(vertx, files.chain(), files.key()));
-        certificate.ifPresent(
-                own -> options.setSsl(true).setUseAlpn(true).setSslEngineOptions(new TlsEngines())
-                        .setKeyCertOptions(own.read()));
-        HttpServer http = vertx.createHttpServer(options).requestHandler(this::handle)
+        HttpServer http = listener.certificate()
+                .map(files -> new OwnCertificate(vertx, files.chain(), files.key()).server(options.setUseAlpn(true)))
+                .orElseGet(() -> vertx.createHttpServer(options)).requestHandler(this::handle)
                 .invalidRequestHandler(Reply::invalid);
         server = Optional.of(http);
-        certificate.ifPresent(own -> renew(http, own));
         return http.listen(listener.wantedPort(), listener.host())
                 .onSuccess(listening -> listener.listensAt(listening.actualPort()));
-    }
-
-    /** Connections made after the files changed get the new certificate. */
-    private void renew(HttpServer http, OwnCertificate own) {
-        vertx.setPeriodic(RENEWAL_MILLIS, timer -> vertx.executeBlocking(own::renewed, false)
-                .compose(renewed -> renewed.isEmpty()
-                        ? Future.succeededFuture()
-                        : http.updateSSLOptions(new ServerSSLOptions().setKeyCertOptions(renewed.get()), true)
-                                .onSuccess(done -> LOG.info("the gateway's port {} uses the new certificate",
-                                        listener.port())))
-                .onFailure(e -> LOG.error("the gateway's port {} keeps its former certificate: {}", listener.port(),
-                        e.getMessage())));
     }
 
     @Override

@@ -71,6 +71,11 @@ public interface TrafficRouter extends AutoCloseable {
         return false;
     }
 
+    /** Whether an alarm of errors fails a probation: the router has no fallback, but can take a stable version's users back. */
+    default boolean leavesProbationToWatch() {
+        return false;
+    }
+
     /** Names the optional inputs and the outputs that callers may use although a version lacks them; replaces the model's earlier ones. */
     default void allow(ModelName model, IoSchema additions) {}
 

@@ -33,6 +33,7 @@ import io.althing.registry.region.Genesis;
 import io.althing.registry.region.JournalRef;
 import io.althing.registry.region.LocalRollback;
 import io.althing.registry.region.RegionAgents;
+import io.althing.registry.values.AddedLater;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.FreezeId;
 import io.althing.registry.values.GitCommit;
@@ -131,7 +132,7 @@ public sealed interface Event {
 
     /** @param revision of the alarm before; 0 if there was none */
     record AlarmRaised(ModelName model, Region region, VersionId version, Alarm.Metric metric, String basis,
-            long revision, Signature signature) implements OfAlarm {}
+            long revision, Signature signature, @AddedLater Optional<Boolean> failsProbation) implements OfAlarm {}
 
     /** @param signature by the region's key, if the region ended it */
     record AlarmEnded(ModelName model, Region region, VersionId version, Alarm.Metric metric, Alarm.End end, String why,

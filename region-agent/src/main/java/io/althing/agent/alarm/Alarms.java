@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Watches what the region's view says that it serves. For one thread at a time. */
@@ -21,10 +22,15 @@ public final class Alarms {
     private final Watches watches;
     private final WatchFiles files;
     private final MeterRegistry meters;
+    private final Predicate<ModelName> judgesProbation;
     private final Map<ModelName, ModelWatch> models = new HashMap<>();
 
-    /** @param directory where the watches are kept across restarts */
-    public Alarms(Watches watches, Path directory, MeterRegistry meters) {
+    /**
+     * @param directory where the watches are kept across restarts
+     * @param judgesProbation whether a model's router leaves its probations to the watch
+     */
+    public Alarms(Watches watches, Path directory, MeterRegistry meters, Predicate<ModelName> judgesProbation) {
+        this.judgesProbation = judgesProbation;
         this.watches = watches;
         this.files = new WatchFiles(directory);
         this.meters = meters;
@@ -52,7 +58,7 @@ public final class Alarms {
             ModelName model = target.model();
             news.addAll(models.computeIfAbsent(model, _ -> new ModelWatch(model, watches, files, meters)).check(target,
                     terms.getOrDefault(model, WatchView.Terms.usual(model)), known.getOrDefault(model, List.of()),
-                    now));
+                    judgesProbation.test(model), now));
         }
         return news;
     }

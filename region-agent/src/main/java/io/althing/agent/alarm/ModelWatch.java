@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -69,8 +70,10 @@ final class ModelWatch {
      * Judges what is due, and returns what the registry does not know yet.
      *
      * @param known the registry's alarms of the model
+     * @param judgesProbation whether an alarm of errors fails the version's probation
      */
-    List<ReportAlarm> check(ServingTarget target, WatchView.Terms terms, List<Alarm> known, long now) {
+    List<ReportAlarm> check(ServingTarget target, WatchView.Terms terms, List<Alarm> known, boolean judgesProbation,
+            long now) {
         follow(Stream.concat(target.stable().stream(), target.canary().map(CanaryShare::version).stream())
                 .collect(Collectors.toSet()));
         var allowed = new VersionWatch.Allowed(share(terms.errorSlo()),
@@ -79,7 +82,9 @@ final class ModelWatch {
         VersionId version = Alarm.watched(target.stable(), target.canary()).orElseThrow();
         main = Optional.of(version);
         Set<Metric> before = Set.copyOf(degraded);
-        List<ReportAlarm> news = of(version).with(watch -> news(target, version, watch, known));
+        boolean onProbation = judgesProbation && target.probation()
+                .filter(own -> own.version().equals(version) && own.runs(Instant.ofEpochMilli(now))).isPresent();
+        List<ReportAlarm> news = of(version).with(watch -> news(target, version, watch, known, onProbation));
         if (!before.equals(degraded)) {
             unkept.add(version);
             keep();
@@ -91,7 +96,8 @@ final class ModelWatch {
         return news;
     }
 
-    private List<ReportAlarm> news(ServingTarget target, VersionId version, VersionWatch watch, List<Alarm> known) {
+    private List<ReportAlarm> news(ServingTarget target, VersionId version, VersionWatch watch, List<Alarm> known,
+            boolean onProbation) {
         List<ReportAlarm> news = new ArrayList<>();
         for (Metric metric : Metric.values()) {
             Optional<Alarm> row = known.stream().filter(alarm -> alarm.metric() == metric).findFirst();
@@ -106,7 +112,8 @@ final class ModelWatch {
             if (open ? watch.well(metric) : basis.isPresent()) {
                 news.add(new ReportAlarm(model, target.region(), version, metric, !open,
                         row.map(Alarm::revision).orElse(0L), basis.orElse("the latest observations are as allowed"),
-                        Signature.UNSIGNED));
+                        Signature.UNSIGNED,
+                        Optional.of(true).filter(_ -> onProbation && !open && metric == Metric.ERRORS)));
             }
         }
         return news;

@@ -77,7 +77,7 @@ public final class PrometheusSource {
     private volatile UnaryOperator<String> own = UnaryOperator.identity();
 
     /**
-     * Where and what to ask. In the expressions {@code $model}, {@code $version} and {@code $arm} ({@code canary} or {@code stable}) are replaced;
+     * Where and what to ask. In the expressions {@code $model}, {@code $version}, {@code $name} (of its workload) and {@code $arm} ({@code canary} or {@code stable}) are replaced;
      * each must yield an instant vector of counters.
      *
      * @param server for example {@code http://127.0.0.1:9090}

@@ -2,6 +2,7 @@ package io.althing.telemetry.prometheus;
 
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
+import io.althing.serving.route.WorkloadNames;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,19 +18,20 @@ record Subject(ModelName model, String arm, Optional<VersionId> version) {
     static final String TEXT = "\"(?:[^\"\\\\]|\\\\.)*+\"|'(?:[^'\\\\]|\\\\.)*+'|`[^`]*+`";
 
     private static final Pattern REGULAR_EXPRESSION = Pattern.compile("[=!]~\\s*+(?:" + TEXT + ")");
+    private static final Pattern NAME = Pattern.compile("\\$name\\b");
     /** No version has such a name, so it selects no series. */
     private static final String NONE = "_none";
 
     /** Whether the expression tells the canary from the stable version. */
     static boolean variesIn(String expression) {
-        return expression.contains("$arm") || expression.contains("$version");
+        return expression.contains("$arm") || expression.contains("$version") || NAME.matcher(expression).find();
     }
 
     /** @throws IllegalArgumentException if both arms would get the same series */
     static void require(String field, String expression) {
         if (!variesIn(expression)) {
             throw new IllegalArgumentException(field + " must contain $arm, which becomes canary or stable, or"
-                    + " $version; without them both arms are the same: " + expression);
+                    + " $version or $name; without them both arms are the same: " + expression);
         }
     }
 
@@ -40,7 +42,8 @@ record Subject(ModelName model, String arm, Optional<VersionId> version) {
     }
 
     private String named(String text, String dot) {
-        return text.replace("$model", model.value().replace(".", dot)).replace("$arm", arm).replace("$version",
-                version.map(VersionId::value).orElse(NONE).replace(".", dot));
+        return NAME.matcher(text).replaceAll(version.map(own -> WorkloadNames.of(model, own)).orElse(NONE))
+                .replace("$model", model.value().replace(".", dot)).replace("$arm", arm).replace("$version",
+                        version.map(VersionId::value).orElse(NONE).replace(".", dot));
     }
 }

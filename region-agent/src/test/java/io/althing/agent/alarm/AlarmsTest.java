@@ -31,9 +31,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** From requests and labels to the meters and the registry, through restarts. */
 class AlarmsTest {
@@ -41,6 +44,7 @@ class AlarmsTest {
     private final Path directory;
     private long now = Town.NOON.toEpochMilli();
     private int requests;
+    private boolean behindProxy;
     private Agent agent;
 
     AlarmsTest(@TempDir Path directory) {
@@ -54,7 +58,7 @@ class AlarmsTest {
         final Telemetry telemetry = new Telemetry(new FeedbackJoin.Settings(Duration.ofMinutes(1), 1_000),
                 () -> now * 1_000_000);
         final Watches watches = new Watches(meters, () -> Instant.ofEpochMilli(now));
-        final Alarms alarms = new Alarms(watches, directory, meters);
+        final Alarms alarms = new Alarms(watches, directory, meters, _ -> behindProxy);
 
         Agent() {
             telemetry.labelsTo(watches);
@@ -62,9 +66,13 @@ class AlarmsTest {
     }
 
     private String ask(VersionId version) {
+        return ask(version, false);
+    }
+
+    private String ask(VersionId version, boolean failed) {
         String id = "r" + requests++;
         agent.watches.and(agent.telemetry).arm(new ArmKey(DIGITS, version, Optional.empty(), Optional.of(Arm.STABLE)))
-                .answered(new RequestOutcome(id, id, TrafficSplit.Cause.BUCKET, false, 1_000_000, Optional.of(version),
+                .answered(new RequestOutcome(id, id, TrafficSplit.Cause.BUCKET, failed, 1_000_000, Optional.of(version),
                         Optional.of("7"), Optional.empty()));
         return id;
     }
@@ -115,6 +123,32 @@ class AlarmsTest {
         assertThat(counted("right")).isEqualTo(60);
         assertThat(degraded()).isZero();
         assertThat(Alarm.open(town.state())).isEmpty();
+    }
+
+    private void serves(VersionId version, int seconds, boolean failing) {
+        for (int second = 0; second < seconds && town.target(EU).names(version); second += 10) {
+            IntStream.range(0, 20).forEach(_ -> ask(version, failing));
+            now += 10_000;
+            check();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0, v1", "true, 2, v2", "false, 0, v2"})
+    void behind_a_proxy_an_alarm_of_errors_takes_a_version_back_during_its_probation(boolean proxy, int hours,
+            String stable) {
+        behindProxy = proxy;
+        serves(V1, 600, false);
+        town.live(Town.V2);
+        now = town.target(EU).probation().orElseThrow().until().orElseThrow().plus(Duration.ofHours(hours - 1))
+                .toEpochMilli();
+        check();
+
+        serves(Town.V2, 180, true);
+
+        assertThat(town.target(EU).stable()).contains(new VersionId(stable));
+        assertThat(Alarm.open(town.state())).hasSize(stable.equals("v2") ? 1 : 0);
+        assertThat(town.target(Town.AP).stable()).contains(Town.V2);
     }
 
     @Test

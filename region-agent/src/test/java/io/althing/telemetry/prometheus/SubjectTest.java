@@ -14,4 +14,10 @@ class SubjectTest {
         assertThat(subject.in("up{v=\"$version\",s=~\"$model-$version-.*$\",t!~ `$version`,a='$arm'}"))
                 .isEqualTo("up{v=\"1.2\",s=~\"a[.]b-1[.]2-.*$\",t!~ `1[.]2`,a='canary'}");
     }
+
+    @Test
+    void a_version_that_kubernetes_cannot_name_is_found_by_its_workload() {
+        var subject = new Subject(new ModelName("rank"), "canary", Optional.of(new VersionId("1.0")));
+        assertThat(subject.in("up{s=~'models-$name-.*'}")).isEqualTo("up{s=~'models-rank-1-0-d0ff5974-.*'}");
+    }
 }

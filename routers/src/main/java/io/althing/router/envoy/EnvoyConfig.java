@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The field {@code envoy} of a backend.
  *
- * @param listen {@code HOST:PORT} at which Envoys ask for routes and send their logs, without TLS. Entries with the same {@code listen} must have
+ * @param listen {@code HOST:PORT} at which Envoys ask for routes and send their logs. Entries with the same {@code listen} must have
  *        equal fields.
  * @param server {@code HOST:PORT} of a version's servers, with {@code $version} or {@code $reference}, such as
  *        {@code $model-$version.models.internal:8000}. Envoy balances over all addresses of the name.
@@ -19,18 +19,22 @@ import java.util.Optional;
  * @param timeoutSeconds How long a whole answer may take. Range: 1 to 3600. Default: 10.
  * @param token A file with the token that each Envoy must have as {@code token} in its node's metadata. It is needed unless {@code listen} is on
  *        loopback.
+ * @param certificate The certificate of this port, PEM, with any intermediate ones. It is needed unless the port is on loopback.
+ * @param key The certificate's key, PEM.
  */
 public record EnvoyConfig(String listen, String server, Optional<String> path, Optional<String> ready,
-        Optional<Integer> timeoutSeconds, Optional<Path> token) implements RouterConfig {
+        Optional<Integer> timeoutSeconds, Optional<Path> token, Optional<Path> certificate,
+        Optional<Path> key) implements RouterConfig {
     private static final int LONGEST_SECONDS = 3_600;
 
     /** @throws IllegalArgumentException if a field is wrong */
     public EnvoyConfig {
         String host = Listening.address("listen", listen).getHostString();
-        if (token.isEmpty() && !host.matches("localhost|::1|127(\\.\\d+){3}")) {
+        if (token.isEmpty() && !Listening.isLoopback(host)) {
             throw new IllegalArgumentException(
                     "listen is open to other machines, whose logs could roll versions back; give token");
         }
+        Listening.requireTls(host, certificate, key);
         if (!server.contains("$version") && !server.contains("$reference")) {
             throw new IllegalArgumentException(
                     "server is the same for all versions; name $version or $reference in it");
@@ -48,7 +52,8 @@ public record EnvoyConfig(String listen, String server, Optional<String> path, O
 
     /** With its paths relative to the file that it was read from. */
     public EnvoyConfig beside(Path file) {
-        return new EnvoyConfig(listen, server, path, ready, timeoutSeconds, token.map(file::resolveSibling));
+        return new EnvoyConfig(listen, server, path, ready, timeoutSeconds, token.map(file::resolveSibling),
+                certificate.map(file::resolveSibling), key.map(file::resolveSibling));
     }
 
     @Override

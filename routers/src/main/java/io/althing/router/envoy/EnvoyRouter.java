@@ -14,6 +14,7 @@ import io.althing.web.SharedSecret;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -65,6 +66,7 @@ final class EnvoyRouter extends ProxyRouter {
         this.config = config;
         this.vertx = parts.vertx();
         this.token = token;
+        this.server = Listening.server(vertx, new HttpServerOptions(), config.certificate(), config.key());
         this.proof = new LogProof(Bucketing.Hash.XXH64, Resources::cluster, parts.routed(), parts.answered(),
                 System::nanoTime);
         this.clusters = new Clusters(config, parts, this::troubles);
@@ -81,7 +83,7 @@ final class EnvoyRouter extends ProxyRouter {
         paths.postWithRegex("/v3/discovery:routes").handler(call -> poll(call, routes));
         paths.postWithRegex("/v3/discovery:clusters").handler(call -> poll(call, clusters.discovery));
         paths.post("/v1/logs").handler(this::logs);
-        this.server = vertx.createHttpServer().requestHandler(paths);
+        server.requestHandler(paths);
         this.timer = vertx.setPeriodic(SERVE_MILLIS, _ -> {
             routes.serve();
             clusters.discovery.serve();

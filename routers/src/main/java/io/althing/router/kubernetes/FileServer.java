@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.RegisteredFiles;
 import io.althing.registry.VersionRef;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Hands pods the files of their versions, straight from the registry. A version's key opens its own files and nothing else, and only while it is
- * offered: {@code /KEY/SHA256SUMS}, {@code /KEY/DIGEST} and {@code /KEY/files.zip}. Agents with the same secret have the same keys. Any thread.
+ * offered: {@code /KEY/SHA256SUMS}, {@code /KEY/DIGEST} and {@code /KEY/files.zip}. Agents with the same secret have the same keys, also for TLS. Any thread.
  */
 final class FileServer implements AutoCloseable {
     static final String SUMS = "SHA256SUMS";
@@ -48,15 +50,21 @@ final class FileServer implements AutoCloseable {
     private final ArtifactSource source;
     private final SecretKeySpec secret;
     private final HttpServer http;
+    private final PinnedKey tls;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Semaphore room = new Semaphore(AT_A_TIME);
     /** By the digest of the key, so that the time of a look-up tells nothing of a key. */
     private final Map<Sha256, ModelVersion> offered = new ConcurrentHashMap<>();
 
-    FileServer(InetSocketAddress address, byte[] secret, ArtifactSource source) throws IOException {
+    FileServer(InetSocketAddress address, boolean encrypted, byte[] secret, ArtifactSource source) throws IOException {
         this.source = source;
         this.secret = new SecretKeySpec(secret, HMAC);
-        this.http = HttpServer.create(address, 0, "/", this::answer);
+        this.tls = PinnedKey.of(derived("the key of TLS"));
+        this.http = encrypted ? HttpsServer.create(address, 0) : HttpServer.create(address, 0);
+        if (http instanceof HttpsServer https) {
+            https.setHttpsConfigurator(new HttpsConfigurator(tls.context()));
+        }
+        http.createContext("/", this::answer);
         http.setExecutor(threads);
         http.start();
     }
@@ -65,15 +73,25 @@ final class FileServer implements AutoCloseable {
         return http.getAddress().getPort();
     }
 
+    /** By what a pod knows this server. */
+    String pin() {
+        return tls.pin();
+    }
+
     /** @return the version's key */
     String offer(ModelVersion version) {
+        String key = HexFormat.of().formatHex(
+                derived("files of " + version.model() + " " + version.version() + " "
+                        + RegisteredFiles.of(version).digest()));
+        offered.put(Sha256.of(key), version);
+        return key;
+    }
+
+    private byte[] derived(String purpose) {
         try {
             Mac mac = Mac.getInstance(HMAC);
             mac.init(secret);
-            String key = HexFormat.of().formatHex(mac.doFinal(("files of " + version.model() + " " + version.version()
-                    + " " + RegisteredFiles.of(version).digest()).getBytes(UTF_8)));
-            offered.put(Sha256.of(key), version);
-            return key;
+            return mac.doFinal(purpose.getBytes(UTF_8));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has " + HMAC, e);
         }

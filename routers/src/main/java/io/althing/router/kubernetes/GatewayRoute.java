@@ -5,6 +5,7 @@ import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouterUnavailableException;
+import io.althing.serving.route.WorkloadNames;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +30,7 @@ record GatewayRoute(Cluster cluster, Kind kind, String pattern, boolean kserve) 
 
     @Override
     public String name(ModelName model) {
-        return pattern.replace("$model", Names.of(model));
+        return pattern.replace("$model", WorkloadNames.of(model));
     }
 
     @Override
@@ -42,7 +43,7 @@ record GatewayRoute(Cluster cluster, Kind kind, String pattern, boolean kserve) 
         List<JsonNode> rules = rules(route, split);
         if (rules.isEmpty()) {
             throw new RouterUnavailableException("no rule of " + kind + " " + Cluster.name(route)
-                    + " has Service " + Names.of(split.model()) + " in its backendRefs; add one");
+                    + " has Service " + WorkloadNames.of(split.model()) + " in its backendRefs; add one");
         }
         for (JsonNode rule : rules) {
             ObjectNode first = (ObjectNode) rule.path("backendRefs").path(0);
@@ -56,7 +57,7 @@ record GatewayRoute(Cluster cluster, Kind kind, String pattern, boolean kserve) 
     /** A version without users is left out, so that its Service may go. */
     private Map<String, Integer> weights(ActualWeights split) {
         if (split.stable().isEmpty()) {
-            return Map.of(Names.of(split.model()), 0);
+            return Map.of(WorkloadNames.of(split.model()), 0);
         }
         Map<String, Integer> weights = new LinkedHashMap<>();
         weights.put(service(split.model(), split.stable().get()), BasisPoints.FULL);
@@ -69,14 +70,14 @@ record GatewayRoute(Cluster cluster, Kind kind, String pattern, boolean kserve) 
     }
 
     private String service(ModelName model, VersionId version) {
-        return Names.ofService(model, version, kserve);
+        return WorkloadNames.ofService(model, version, kserve);
     }
 
     /** Those that name one of the model's Services, or the only one of a route that no other model has. */
     private List<JsonNode> rules(JsonNode route, ActualWeights split) {
         List<JsonNode> rules = route.at("/spec/rules").valueStream().filter(rule -> !rule.path("backendRefs").isEmpty())
                 .toList();
-        String own = Names.of(split.model());
+        String own = WorkloadNames.of(split.model());
         if (rules.size() == 1 && route.at("/metadata/annotations").propertyNames().stream()
                 .noneMatch(key -> key.startsWith(RECORD) && !key.equals(RECORD + own))) {
             return rules;
@@ -108,11 +109,12 @@ record GatewayRoute(Cluster cluster, Kind kind, String pattern, boolean kserve) 
         if (kserve) {
             return;
         }
-        String name = Names.of(split.model());
+        String name = WorkloadNames.of(split.model());
         Optional<ObjectNode> live = cluster.get(Kind.SERVICE, name);
         Optional<String> stable = split.stable().map(version -> service(split.model(), version));
-        if (live.filter(service -> !Cluster.label(service, Names.MODEL).equals(name) || stable
-                .equals(Optional.of(service.at("/spec/selector").path(Names.WORKLOAD).asString("")))).isPresent()) {
+        if (live.filter(service -> !Cluster.label(service, WorkloadNames.MODEL).equals(name) || stable
+                .equals(Optional.of(service.at("/spec/selector").path(WorkloadNames.WORKLOAD).asString(""))))
+                .isPresent()) {
             return;
         }
         if (stable.isEmpty()) {
@@ -122,7 +124,7 @@ record GatewayRoute(Cluster cluster, Kind kind, String pattern, boolean kserve) 
         Optional<ObjectNode> own = cluster.get(Kind.SERVICE, stable.get());
         if (own.isPresent()) {
             ObjectNode service = own.get().objectNode().put("apiVersion", "v1").put("kind", "Service");
-            service.putObject("metadata").put("name", name).putObject("labels").put(Names.MODEL, name);
+            service.putObject("metadata").put("name", name).putObject("labels").put(WorkloadNames.MODEL, name);
             service.set("spec", own.get().withObject("/spec").retain("ports", "selector"));
             service.at("/spec/ports").forEach(port -> ((ObjectNode) port).remove("nodePort"));
             cluster.apply(service);

@@ -5,6 +5,7 @@ import io.althing.registry.VersionRef;
 import io.althing.registry.values.ModelName;
 import io.althing.serving.route.ActualWeights;
 import io.althing.serving.route.RouterUnavailableException;
+import io.althing.serving.route.WorkloadNames;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.HashMap;
@@ -47,7 +48,7 @@ final class KServeCanary implements Placement, Route {
 
     @Override
     public String name(ModelName model) {
-        return Names.of(model);
+        return WorkloadNames.of(model);
     }
 
     @Override
@@ -62,9 +63,10 @@ final class KServeCanary implements Placement, Route {
     @Override
     public boolean place(VersionRef version, List<ObjectNode> objects) throws IOException {
         ModelName model = version.model();
-        String workload = Names.of(model, version.version());
+        String workload = WorkloadNames.of(model, version.version());
         ObjectNode whole = objects.getFirst().deepCopy();
-        ObjectNode predictor = whole.withObject("/spec/predictor").put("name", "v-" + Names.of(version.version()));
+        ObjectNode predictor = whole.withObject("/spec/predictor").put("name",
+                "v-" + WorkloadNames.of(version.version()));
         predictor.withObject("/annotations").put(Template.CONTENT, Cluster.annotation(whole, Template.CONTENT));
         Optional<ObjectNode> live = cluster.get(kind(), name(model));
         Optional<JsonNode> there = live.map(service -> all(service).get(workload))
@@ -73,7 +75,7 @@ final class KServeCanary implements Placement, Route {
                 there.map(one -> one.at("/annotations").path(SINCE).asString("")).orElse(Instant.now().toString()));
         if (live.isEmpty()) {
             whole.withObject("/metadata").put("name", name(model));
-            whole.withObject("/metadata/labels").remove(List.of(Names.WORKLOAD, Names.VERSION));
+            whole.withObject("/metadata/labels").remove(List.of(WorkloadNames.WORKLOAD, WorkloadNames.VERSION));
             whole.withObject("/metadata/annotations").put("serving.kserve.io/deploymentMode", "Standard")
                     .remove(Template.CONTENT);
             cluster.apply(whole);
@@ -112,8 +114,8 @@ final class KServeCanary implements Placement, Route {
             return;
         }
         service.withObject("/metadata/annotations").remove(STOP);
-        String stable = Names.of(split.model(), split.stable().get());
-        Optional<String> canary = live(split).map(share -> Names.of(split.model(), share.version()));
+        String stable = WorkloadNames.of(split.model(), split.stable().get());
+        Optional<String> canary = live(split).map(share -> WorkloadNames.of(split.model(), share.version()));
         SortedMap<String, JsonNode> all = new TreeMap<>(predictors(split.model()));
         all.putAll(all(service));
         Stream.concat(Stream.of(stable), canary.stream()).filter(name -> !all.containsKey(name)).forEach(name -> {
@@ -152,13 +154,14 @@ final class KServeCanary implements Placement, Route {
     @Override
     public Optional<String> unaccepted(JsonNode service, ActualWeights split) {
         return split.stable().flatMap(_ -> Readiness.ofInferenceService(service))
-                .or(() -> live(split).flatMap(share -> unready(service, Names.of(split.model(), share.version()))));
+                .or(() -> live(split)
+                        .flatMap(share -> unready(service, WorkloadNames.of(split.model(), share.version()))));
     }
 
     @Override
     public Optional<String> unready(VersionRef version, List<ObjectNode> objects, boolean whole) throws IOException {
         return cluster.get(kind(), name(version.model()))
-                .map(service -> unready(service, Names.of(version.model(), version.version())))
+                .map(service -> unready(service, WorkloadNames.of(version.model(), version.version())))
                 .orElse(Optional.of("InferenceService " + name(version.model()) + " is gone"));
     }
 
@@ -215,7 +218,7 @@ final class KServeCanary implements Placement, Route {
     }
 
     private static String workload(JsonNode predictor) {
-        return predictor.path("labels").path(Names.WORKLOAD).asString("");
+        return predictor.path("labels").path(WorkloadNames.WORKLOAD).asString("");
     }
 
     private static String content(JsonNode predictor) {

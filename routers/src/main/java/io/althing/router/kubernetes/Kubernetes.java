@@ -29,7 +29,7 @@ public final class Kubernetes implements AutoCloseable {
 
     private final Parts parts;
     private final Map<Key, Site> sites = new HashMap<>();
-    private final Map<Integer, FileServer> fileServers = new HashMap<>();
+    private final Map<Port, FileServer> fileServers = new HashMap<>();
 
     /**
      * @param host where the agent listens for pods
@@ -38,6 +38,8 @@ public final class Kubernetes implements AutoCloseable {
      */
     public record Parts(String host, Path secret, ArtifactSource artifacts,
             BiFunction<ModelName, VersionId, Registration> registrations) {}
+
+    private record Port(int number, boolean encrypted) {}
 
     private record Key(KubernetesConfig config, Duration loading) {}
 
@@ -98,9 +100,14 @@ public final class Kubernetes implements AutoCloseable {
             throw new IOException("`route: InferenceService` needs a template with only an InferenceService; "
                     + config.template() + " has " + template.kinds());
         }
+        if (template.isKServe() && config.encryptsFiles()) {
+            throw new IOException("KServe's storage initializer cannot check the agent's key; register versions by"
+                    + " --reference to your own storage and drop kubernetes.files, or write http:// there if the"
+                    + " cluster's network is encrypted");
+        }
         Optional<FileServer> files = config.files().isEmpty()
                 ? Optional.empty()
-                : Optional.of(fileServer(config.files().get().getPort()));
+                : Optional.of(fileServer(new Port(config.files().get().getPort(), config.encryptsFiles())));
         Cluster cluster = ApiServer.of(config.kubeconfig(), config.namespace());
         Placement placement = inOne ? new KServeCanary(cluster) : new OwnObjects(cluster);
         Optional<Route> route = config.route().map(text -> text.split("/", -1))
@@ -113,14 +120,16 @@ public final class Kubernetes implements AutoCloseable {
                 version -> parts.registrations().apply(version.model(), version.version()).reference());
     }
 
-    private FileServer fileServer(int port) throws IOException {
+    private FileServer fileServer(Port port) throws IOException {
         FileServer server = fileServers.get(port);
         if (server == null) {
             byte[] secret = Files.readAllBytes(parts.secret());
             try {
-                server = new FileServer(new InetSocketAddress(parts.host(), port), secret, parts.artifacts());
+                server = new FileServer(new InetSocketAddress(parts.host(), port.number()), port.encrypted(), secret,
+                        parts.artifacts());
             } catch (IOException e) {
-                throw new IOException("port " + port + " of kubernetes.files cannot be used: " + e.getMessage(), e);
+                throw new IOException(
+                        "port " + port.number() + " of kubernetes.files cannot be used: " + e.getMessage(), e);
             }
             fileServers.put(port, server);
         }

@@ -11,10 +11,10 @@ import java.util.Optional;
  * @param route What splits the traffic: {@code HTTPRoute/NAME}, {@code GRPCRoute/NAME} or {@code InferenceService}. {@code NAME} may have
  *        {@code $model}. Default: the agent's gateway.
  * @param namespace The namespace of the workloads and the route. Default: that of the credentials.
- * @param files For versions with files: where pods reach the agent, such as {@code http://us-1-files:7704}. The agent listens at that port of
- *        {@code gateway.host}.
- * @param fetchImage The image of the init container that fetches the files. It needs {@code sh}, {@code wget} and {@code sha256sum}. Default:
- *        {@code busybox:1.37}.
+ * @param files For versions with files: where pods reach the agent, such as {@code https://us-1-files:7704}. The agent listens at that port of
+ *        {@code gateway.host}, with a key that the pods pin. KServe cannot, and needs {@code http}.
+ * @param fetchImage The image of the init container that fetches the files. It needs {@code sh}, {@code curl} and {@code sha256sum}. Default:
+ *        {@code curlimages/curl:8.23.0}.
  * @param kubeconfig A file with the credentials for Kubernetes. Default: the pod's service account.
  */
 public record KubernetesConfig(Path template, Optional<String> route, Optional<String> namespace, Optional<URI> files,
@@ -30,14 +30,20 @@ public record KubernetesConfig(Path template, Optional<String> route, Optional<S
         namespace.filter(text -> !text.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")).ifPresent(text -> {
             throw new IllegalArgumentException("namespace is '" + text + "', which is no name of a namespace");
         });
-        files.filter(address -> !address.toString().matches("http://[\\w.:\\[\\]-]+:\\d{1,5}") || address.getPort() < 1
-                || address.getPort() > 65_535).ifPresent(address -> {
+        files.filter(
+                address -> !address.toString().matches("https?://[\\w.:\\[\\]-]+:\\d{1,5}") || address.getPort() < 1
+                        || address.getPort() > 65_535)
+                .ifPresent(address -> {
                     throw new IllegalArgumentException(
-                            "files must be an address with a port and no path, such as http://althing-files:7704");
+                            "files must be an address with a port and no path, such as https://althing-files:7704");
                 });
         if (fetchImage.isPresent() && files.isEmpty()) {
             throw new IllegalArgumentException("fetchImage has no effect without files");
         }
+    }
+
+    boolean encryptsFiles() {
+        return files.filter(address -> address.getScheme().equals("https")).isPresent();
     }
 
     /** With paths that are relative to that file resolved. */

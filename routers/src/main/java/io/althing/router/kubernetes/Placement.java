@@ -2,6 +2,7 @@ package io.althing.router.kubernetes;
 
 import io.althing.registry.VersionRef;
 import io.althing.registry.values.ModelName;
+import io.althing.serving.route.WorkloadNames;
 import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,7 +24,7 @@ interface Placement {
     /** @param whole whether all its pods must be ready, or one will do */
     Optional<String> unready(VersionRef version, List<ObjectNode> objects, boolean whole) throws IOException;
 
-    /** The model's workloads in the cluster, by {@link Names#of(ModelName, io.althing.registry.values.VersionId) name}, and since when they are there. */
+    /** The model's workloads in the cluster, by {@link WorkloadNames#of(ModelName, io.althing.registry.values.VersionId) name}, and since when they are there. */
     Map<String, Instant> placed(ModelName model, List<Kind> kinds) throws IOException;
 
     void remove(ModelName model, String workload, List<Kind> kinds) throws IOException;

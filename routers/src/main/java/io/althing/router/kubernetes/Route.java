@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.althing.codec.RecordJson;
 import io.althing.registry.values.ModelName;
 import io.althing.serving.route.ActualWeights;
+import io.althing.serving.route.WorkloadNames;
 import java.io.IOException;
 import java.util.Optional;
 import tools.jackson.databind.JsonNode;
@@ -41,7 +42,7 @@ interface Route {
     default ObjectNode with(ObjectNode object, ActualWeights split) {
         ObjectNode copy = object.deepCopy();
         steer(copy, split);
-        copy.withObject("/metadata/annotations").put(RECORD + Names.of(split.model()), new String(JSON.write(
+        copy.withObject("/metadata/annotations").put(RECORD + WorkloadNames.of(split.model()), new String(JSON.write(
                 ActualWeights.class,
                 new ActualWeights(split.model(), split.index(), split.stable(), split.canary(), Optional.empty())),
                 UTF_8));
@@ -56,7 +57,8 @@ interface Route {
     static Optional<ActualWeights> recorded(JsonNode object, ModelName model) {
         try {
             return Optional.of(JSON.read(ActualWeights.class,
-                    Cluster.annotation(object, RECORD + Names.of(model)).getBytes(UTF_8), RecordJson.Reading.TOLERANT))
+                    Cluster.annotation(object, RECORD + WorkloadNames.of(model)).getBytes(UTF_8),
+                    RecordJson.Reading.TOLERANT))
                     .filter(split -> split.model().equals(model));
         } catch (RecordJson.Problem | IllegalArgumentException e) {
             return Optional.empty();

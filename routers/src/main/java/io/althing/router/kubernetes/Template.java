@@ -3,6 +3,7 @@ package io.althing.router.kubernetes;
 import io.althing.registry.ModelVersion;
 import io.althing.registry.artifact.Artifact;
 import io.althing.registry.values.Sha256;
+import io.althing.serving.route.WorkloadNames;
 import io.althing.serving.runtime.Examples;
 import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
@@ -27,27 +28,28 @@ record Template(List<ObjectNode> objects) {
     /** Stands for what an object serves; one that has another is made anew. */
     static final String CONTENT = "althing.io/content";
     static final String DIRECTORY = "/mnt/models";
-    static final String USUAL_IMAGE = "busybox:1.37";
+    static final String USUAL_IMAGE = "curlimages/curl:8.23.0";
 
     private static final String FILES = "althing-files";
     private static final int USER = 65_532;
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final Pattern VARIABLE = Pattern.compile("\\$(name|model|version|reference|directory|file)\\b");
-    /** The pod's own spec has the digest of the list, and the list those of the files, so the way between need not be trusted. */
+    /** The pod's own spec has the digest of the list, and the list those of the files. The pin stands in for an authority: curl checks it before it sends the key. */
     private static final String FETCH = """
             set -eu
-            sums=$(wget -q -O - "$FILES/SHA256SUMS")
+            get() { curl --fail --silent --show-error --insecure --pinnedpubkey "$PIN" "$FILES/$1"; }
+            sums=$(get SHA256SUMS)
             [ "$(printf '%s\\n' "$sums" | sha256sum)" = "$SHA256  -" ] || { echo "the list of files has another digest" >&2; exit 1; }
             printf '%s\\n' "$sums" | while IFS= read -r line; do
               file=${line#*  }
               mkdir -p "${file%/*}"
-              wget -q -O "$file" "$FILES/${line%% *}"
+              get "${line%% *}" >"$file"
             done
             printf '%s\\n' "$sums" | sha256sum -c
             """;
 
     /** @param address of the version's files, with their key */
-    record Fetch(String address, String image) {}
+    record Fetch(String address, String pin, String image) {}
 
     /** @throws IOException if it cannot be read, or describes no workload */
     static Template read(Path file) throws IOException {
@@ -116,7 +118,7 @@ record Template(List<ObjectNode> objects) {
     }
 
     private static Map<String, String> values(ModelVersion version, Optional<String> reference) {
-        Map<String, String> values = new HashMap<>(Map.of("$name", Names.of(version.model(), version.version()),
+        Map<String, String> values = new HashMap<>(Map.of("$name", WorkloadNames.of(version.model(), version.version()),
                 "$model", version.model().value(), "$version", version.version().value()));
         reference.ifPresent(text -> values.put("$reference", text));
         List<String> files = version.artifacts().stream().map(Artifact::name).toList();
@@ -149,10 +151,11 @@ record Template(List<ObjectNode> objects) {
 
     private static ObjectNode completed(ObjectNode object, ModelVersion version, String content,
             Optional<Fetch> fetch) {
-        String name = Names.of(version.model(), version.version());
-        ObjectNode selector = object.objectNode().put(Names.WORKLOAD, name);
-        ObjectNode labels = selector.deepCopy().put(Names.MODEL, Names.of(version.model())).put(Names.VERSION,
-                Names.of(version.version()));
+        String name = WorkloadNames.of(version.model(), version.version());
+        ObjectNode selector = object.objectNode().put(WorkloadNames.WORKLOAD, name);
+        ObjectNode labels = selector.deepCopy().put(WorkloadNames.MODEL, WorkloadNames.of(version.model())).put(
+                WorkloadNames.VERSION,
+                WorkloadNames.of(version.version()));
         object.withObject("/metadata").put("name", name).remove("namespace");
         object.withObject("/metadata/labels").setAll(labels);
         object.withObject("/metadata/annotations").put(CONTENT, content);
@@ -186,6 +189,7 @@ record Template(List<ObjectNode> objects) {
         container.putArray("command").add("sh").add("-c").add(FETCH);
         ArrayNode env = container.putArray("env");
         env.addObject().put("name", "FILES").put("value", fetch.address());
+        env.addObject().put("name", "PIN").put("value", fetch.pin());
         env.addObject().put("name", "SHA256").put("value", Sha256.of(FileServer.sums(version)).value());
         container.putArray("volumeMounts").add(mount);
         container.withObject("/resources/requests").put("cpu", "100m").put("memory", "32Mi");

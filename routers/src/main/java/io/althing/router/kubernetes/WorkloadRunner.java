@@ -3,6 +3,7 @@ package io.althing.router.kubernetes;
 import io.althing.serving.backend.Backend;
 import io.althing.serving.backend.Runner;
 import io.althing.serving.backend.Runners;
+import io.althing.serving.route.WorkloadNames;
 import io.althing.serving.runtime.LoadedModel;
 import io.althing.serving.runtime.ModelLoadException;
 import io.althing.serving.runtime.Registration;
@@ -39,7 +40,7 @@ record WorkloadRunner(Cluster cluster, Path template, Backend.Server server, Run
     }
 
     private String authority(WantedVersion wanted, boolean kserve) throws IOException {
-        String name = Names.ofService(wanted.model(), wanted.version(), kserve);
+        String name = WorkloadNames.ofService(wanted.model(), wanted.version(), kserve);
         JsonNode spec = cluster.get(Kind.SERVICE, name)
                 .orElseThrow(() -> new IOException("there is no Service " + name))
                 .path("spec");

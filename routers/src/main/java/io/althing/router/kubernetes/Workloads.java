@@ -6,6 +6,7 @@ import io.althing.registry.ModelVersion;
 import io.althing.registry.VersionRef;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
+import io.althing.serving.route.WorkloadNames;
 import io.althing.serving.runtime.ModelLoadException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -77,8 +78,9 @@ final class Workloads implements VersionHost {
         }
         FileServer files = parts.files().orElseThrow(() -> new IOException(
                 "it has files, and its pods cannot fetch them; set kubernetes.files of its entry in `backends`"));
-        return Optional.of(new Template.Fetch(parts.config().files().orElseThrow() + "/" + files.offer(version),
-                parts.config().fetchImage().orElse(Template.USUAL_IMAGE)));
+        return Optional
+                .of(new Template.Fetch(parts.config().files().orElseThrow() + "/" + files.offer(version), files.pin(),
+                        parts.config().fetchImage().orElse(Template.USUAL_IMAGE)));
     }
 
     /** A workload that has served before needs one pod only, so that a lost machine holds up no restart and no rollback. */
@@ -138,8 +140,8 @@ final class Workloads implements VersionHost {
         Map<String, Instant> placed = parts.placement().placed(model, kinds);
         Set<String> kept = Stream.concat(routed(model),
                 wanted.keySet().stream().filter(one -> one.model().equals(model)).map(VersionRef::version))
-                .map(one -> Names.of(model, one)).collect(Collectors.toSet());
-        String own = Names.of(model, version);
+                .map(one -> WorkloadNames.of(model, one)).collect(Collectors.toSet());
+        String own = WorkloadNames.of(model, version);
         if (!kept.contains(own)) {
             parts.files().ifPresent(files -> files.withdraw(which));
         }

@@ -6,6 +6,7 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
+import io.althing.router.Listening;
 import io.althing.router.ProxyRouter;
 import io.althing.router.RouterConfig;
 import io.althing.serving.route.ActualWeights;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.slf4j.Logger;
@@ -53,15 +53,12 @@ final class VerdictRouter extends ProxyRouter {
         this.quarantined = parts.quarantined();
     }
 
-    void listen(Vertx vertx, String host, int port, Handler<HttpServerRequest> page) throws IOException {
-        try {
-            server = Optional.of(vertx
-                    .createHttpServer(
-                            new HttpServerOptions().setHttp2ClearTextEnabled(false).setIdleTimeout(IDLE_SECONDS))
-                    .requestHandler(page).listen(port, host).toCompletionStage().toCompletableFuture().join());
-        } catch (CompletionException e) {
-            throw new IOException("verdicts cannot listen on " + host + ":" + port + ": " + e.getMessage(), e);
-        }
+    void listen(Vertx vertx, VerdictsConfig config, Handler<HttpServerRequest> page) throws IOException {
+        var options = new HttpServerOptions().setHttp2ClearTextEnabled(false).setIdleTimeout(IDLE_SECONDS);
+        String host = config.host().orElse(VerdictsConfig.ALL);
+        server = Optional.of(Listening.await("verdicts", host + ":" + config.port(),
+                Listening.server(vertx, options, config.certificate(), config.key()).requestHandler(page)
+                        .listen(config.port(), host)));
     }
 
     /** A version that has had no traffic here fails if another region has rolled it back, since the registry then quarantines it. */
@@ -124,6 +121,12 @@ final class VerdictRouter extends ProxyRouter {
     public RouterCapabilities capabilities() {
         return new RouterCapabilities("Argo Rollouts or Flagger", PERCENT, RouterCapabilities.Stickiness.PER_REQUEST,
                 RouterCapabilities.Observation.EXTERNAL, Set.of());
+    }
+
+    /** After the promotion the controller asks no more. */
+    @Override
+    public boolean leavesProbationToWatch() {
+        return false;
     }
 
     @Override

@@ -39,7 +39,8 @@ class EnvoyRouterTest extends TrafficRouterContract {
     }
 
     private static EnvoyConfig config(String listen, Optional<Path> token) {
-        return new EnvoyConfig(listen, "$reference", Optional.empty(), Optional.empty(), Optional.empty(), token);
+        return new EnvoyConfig(listen, "$reference", Optional.empty(), Optional.empty(), Optional.empty(), token,
+                Optional.empty(), Optional.empty());
     }
 
     @Override
@@ -92,5 +93,7 @@ class EnvoyRouterTest extends TrafficRouterContract {
         assertThat(routes("another").statusCode()).isEqualTo(401);
         assertThat(post("/v1/logs", "").statusCode()).isEqualTo(401);
         assertThatThrownBy(() -> config("0.0.0.0:7704", Optional.empty())).hasMessageContaining("give token");
+        assertThatThrownBy(() -> config("0.0.0.0:7704", Optional.of(data.resolve("token"))))
+                .hasMessageContaining("give certificate");
     }
 }

@@ -9,6 +9,7 @@ import io.althing.registry.VersionRef;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Sha256;
 import io.althing.registry.values.VersionId;
+import io.althing.serving.route.WorkloadNames;
 import io.althing.serving.runtime.ModelLoadException;
 import java.io.ByteArrayInputStream;
 import java.io.FileNotFoundException;
@@ -128,7 +129,7 @@ class WorkloadsTest {
                 .of("a-b c", "a b-c", "A b", "a b", "a 1.0", "a 1-0", "7 x", "a_ x.",
                         "m".repeat(128) + " " + "v".repeat(64))
                 .map(pair -> pair.split(" ", -1))
-                .map(pair -> Names.ofService(new ModelName(pair[0]), new VersionId(pair[1]), true)))
+                .map(pair -> WorkloadNames.ofService(new ModelName(pair[0]), new VersionId(pair[1]), true)))
                 .doesNotHaveDuplicates().allMatch(name -> name.matches("[a-z][a-z0-9-]{0,61}[a-z0-9]"));
     }
 
@@ -136,7 +137,7 @@ class WorkloadsTest {
     void a_key_opens_its_own_versions_files_only_and_no_damaged_one() throws Exception {
         ModelVersion version = Versions.digits("v1", "a/model");
         Map<Sha256, String> stored = Map.of(Sha256.of("a/model"), "a/model", Sha256.of("other"), "damaged");
-        try (var files = new FileServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), new byte[32],
+        try (var files = new FileServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), false, new byte[32],
                 digest -> new ByteArrayInputStream(stored.getOrDefault(digest, "").getBytes(UTF_8)))) {
             String own = "http://localhost:" + files.port() + "/" + files.offer(version) + "/";
             String other = "http://localhost:" + files.port() + "/" + files.offer(Versions.digits("v2", "other")) + "/";
@@ -150,6 +151,18 @@ class WorkloadsTest {
             assertThatThrownBy(() -> fetch(other + FileServer.ARCHIVE)).isInstanceOf(IOException.class);
             files.withdraw(new VersionRef(DIGITS, version.version()));
             assertThatThrownBy(() -> fetch(own + FileServer.SUMS)).isInstanceOf(FileNotFoundException.class);
+        }
+    }
+
+    @Test
+    void agents_with_one_secret_have_one_key_for_tls_and_others_have_another() throws IOException {
+        assertThat(pin("region")).isEqualTo(pin("region")).isNotEqualTo(pin("other"));
+    }
+
+    private static String pin(String secret) throws IOException {
+        try (var files = new FileServer(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), true,
+                secret.getBytes(UTF_8), _ -> InputStream.nullInputStream())) {
+            return files.pin();
         }
     }
 

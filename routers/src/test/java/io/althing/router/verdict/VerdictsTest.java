@@ -1,6 +1,7 @@
 package io.althing.router.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.althing.registry.CanaryShare;
@@ -46,7 +47,8 @@ class VerdictsTest {
     }
 
     private TrafficRouter open() throws IOException {
-        return new VerdictsConfig(Optional.of("127.0.0.1"), port, Files.writeString(data.resolve("token"), TOKEN))
+        return new VerdictsConfig(Optional.of("127.0.0.1"), port, Files.writeString(data.resolve("token"), TOKEN),
+                Optional.empty(), Optional.empty())
                 .open(new RouterConfig.Parts(FileFenceStore.open(data.resolve("fences")), data, vertx,
                         (_, _) -> Registration.NONE, _ -> {}, (_, _) -> {},
                         (_, version) -> CompletableFuture.completedFuture(version.value().equals("bad"))))
@@ -134,6 +136,13 @@ class VerdictsTest {
     void a_version_that_another_region_rolled_back_fails_before_its_first_request() throws Exception {
         target("v1", 0);
         assertThat(argo("bad", 5)).isEqualTo("fail");
+    }
+
+    @Test
+    void a_port_that_other_machines_reach_needs_tls() {
+        assertThatThrownBy(() -> new VerdictsConfig(Optional.empty(), port, data.resolve("token"), Optional.empty(),
+                Optional.empty()))
+                .hasMessageContaining("give certificate and key");
     }
 
     @Test

@@ -222,7 +222,8 @@ public record AgentConfig(String region, URI api, Path token, Path key, Path pol
      * A Prometheus server that has counters of both arms.
      *
      * @param server The server, such as {@code http://127.0.0.1:9090}, without a password or a query.
-     * @param requests PromQL for the counter of requests, with {@code $model} and {@code $arm} or {@code $version}. Default: the gateway's.
+     * @param requests PromQL for the counter of requests, with {@code $model} and {@code $arm} or {@code $version}, or with {@code $name}, the
+     *        version's workload on Kubernetes. Default: the gateway's.
      * @param errors PromQL for the counter of failed requests. Default: the gateway's.
      * @param latency PromQL for a histogram of latencies. Default: the gateway's.
      * @param timeoutSeconds The time limit of one query. Range: 1 to 60. Default: 5.

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rollback that a policy's {@code onAlarm} asks for; it is a person's {@link EmergencyRollback}. An alarm has no comparison of two versions that other
+ * The rollback that a policy's {@code onAlarm} or a failed probation asks for; it is a person's {@link EmergencyRollback}. An alarm has no comparison of two versions that other
  * regions could judge, so in a vote the regions' own alarms are the votes.
  */
 final class AlarmRollbacks {
@@ -63,8 +63,11 @@ final class AlarmRollbacks {
     /** A region that has just gone back goes no further: if that version has an alarm too, the world has changed. */
     private static RegionPolicy.OnAlarm asks(RegistryState state, long policySet, Event.AlarmRaised raised,
             Region region) {
-        return state.get(Table.LAST_ROLLBACKS, Table.key(raised.model(), region)).isPresent()
-                ? RegionPolicy.OnAlarm.ALERT
+        if (state.get(Table.LAST_ROLLBACKS, Table.key(raised.model(), region)).isPresent()) {
+            return RegionPolicy.OnAlarm.ALERT;
+        }
+        return raised.failsProbation().orElse(false) && region.equals(raised.region())
+                ? RegionPolicy.OnAlarm.ROLLBACK
                 : ModelPolicies.of(state, policySet, region, raised.model()).onAlarm();
     }
 

@@ -58,7 +58,7 @@ public final class Alarms {
                     Optional.of(command.signature())));
         }
         var raised = new Event.AlarmRaised(command.model(), command.region(), command.version(), command.metric(),
-                command.basis(), command.revision(), command.signature());
+                command.basis(), command.revision(), command.signature(), command.failsProbation());
         var story = new PendingEvents(context);
         story.add(raised);
         story.addAll(AlarmRollbacks.after(context.in(story.state()), raised));

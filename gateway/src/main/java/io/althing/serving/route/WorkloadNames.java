@@ -1,4 +1,4 @@
-package io.althing.router.kubernetes;
+package io.althing.serving.route;
 
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Sha256;
@@ -6,18 +6,18 @@ import io.althing.registry.values.VersionId;
 import java.util.Locale;
 
 /** What models and versions are called in Kubernetes: DNS labels that leave room for KServe's suffixes, and that no two share. Pure. */
-final class Names {
-    static final String MODEL = "althing.io/model";
-    static final String VERSION = "althing.io/version";
-    static final String WORKLOAD = "althing.io/workload";
+public final class WorkloadNames {
+    public static final String MODEL = "althing.io/model";
+    public static final String VERSION = "althing.io/version";
+    public static final String WORKLOAD = "althing.io/workload";
 
     private static final int LONGEST_MODEL = 30;
     private static final int LONGEST_VERSION = 20;
     private static final int DIGITS = 8;
 
-    private Names() {}
+    private WorkloadNames() {}
 
-    static String of(ModelName model) {
+    public static String of(ModelName model) {
         String name = model.value();
         return name.length() <= LONGEST_MODEL && name.matches("[a-z]([a-z0-9-]*[a-z0-9])?")
                 ? name
@@ -25,19 +25,19 @@ final class Names {
     }
 
     /** A name with a dash gets a digest too, since model a-b in version c would otherwise be model a in version b-c. */
-    static String of(VersionId version) {
+    public static String of(VersionId version) {
         String name = version.value();
         return name.length() <= LONGEST_VERSION && name.matches("[a-z0-9]+")
                 ? name
                 : digested(name, name, LONGEST_VERSION);
     }
 
-    static String of(ModelName model, VersionId version) {
+    public static String of(ModelName model, VersionId version) {
         return of(model) + "-" + of(version);
     }
 
     /** @param kserve whether KServe makes the Service */
-    static String ofService(ModelName model, VersionId version, boolean kserve) {
+    public static String ofService(ModelName model, VersionId version, boolean kserve) {
         return of(model, version) + (kserve ? "-predictor" : "");
     }
 
