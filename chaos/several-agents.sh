@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # Are three gateways behind a round-robin balancer one gateway? Does a leader that is stopped past its lease raise a weight?
-# Does killing it cost a request or a verdict? One node and three agents on loopback, about two minutes. Needs curl and jq.
+# Agent a has the name $hostname, b advertises its address, and c speaks TLS.
+# Does killing the leader cost a request or a verdict? One node and three agents on loopback, about two minutes. Needs curl, jq and openssl.
 # Usage: chaos/several-agents.sh [FIRST_PORT]     eight ports in a row, from 7760 by default
 set -euo pipefail
 home=$(CDPATH='' cd "$(dirname "$0")/.." && pwd)
 port=${1:-7760}
 dir=$(mktemp -d)
 machine=$dir/town/machines/eu-1
-declare -A gateway=([a]=$((port + 2)) [b]=$((port + 4)) [c]=$((port + 6))) agent
+declare -A gateway=([a]=$((port + 2)) [b]=$((port + 4)) [c]=$((port + 6))) scheme=([a]=http [b]=http [c]=https) agent
 export ALTHING_TARGET=$dir/town/endpoints.json
 
 finish() {
@@ -31,10 +32,10 @@ api() { curl -fsSk -m 20 -H "Authorization: Bearer $operator" -H 'Content-Type: 
 operations() { curl -fsS -m 20 -H "Authorization: Bearer $(<"$machine/operations.token")" -H 'Content-Type: application/json' "http://127.0.0.1:$((gateway[$1] + 1))/$2" "${@:3}"; }
 shows() { api "$1" | jq -en "input | $2"; }
 status() { operations "$1" status | jq -en "input | $2"; }
-start_agent() { "$home/althing" agent --config "$machine/$1.json" >"$dir/$1.log" 2>&1 & agent[$1]=$!; }
+start_agent() { HOSTNAME=$1.town "$home/althing" agent --config "$machine/$1.json" >"$dir/$1.log" 2>&1 & agent[$1]=$!; }
 roll_out() { api rollouts -H "Idempotency-Key: $1-$SECONDS" -d "{\"model\": \"iris\", \"version\": \"$1\"}" | jq -er .id; }
 ask() {
-  curl -s -m 20 "http://127.0.0.1:${gateway[$1]}/v2/models/iris/infer" -H 'Content-Type: application/json' "${@:3}" \
+  curl -sk -m 20 "${scheme[$1]}://127.0.0.1:${gateway[$1]}/v2/models/iris/infer" -H 'Content-Type: application/json' "${@:3}" \
     -d "{\"id\": \"$2\", \"inputs\": [{\"name\": \"X\", \"datatype\": \"FP32\", \"shape\": [1, 4], \"data\": [0, 0, 0, 0]}]}"
 }
 balance() { echo "$*" >"$dir/next" && mv "$dir/next" "$dir/balancer"; }
@@ -59,9 +60,11 @@ no_canary_since() { ! tail -n +"$1" "$dir/a.log" | grep -E 'and canary|stable v2
 althing cluster init "$dir/town" --cluster-id drill --seed "eu-1.eu-west@127.0.0.1:$port" >/dev/null
 operator=$(jq -er '.. | .operator? // empty' "$dir/town/tokens.json")
 sed -i.all 's/0\.0\.0\.0/127.0.0.1/' "$machine/node.json" "$machine/agent.json"
+(umask 077 && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=balancer -keyout "$machine/c.key" -out "$machine/c.pem" 2>/dev/null)
+declare -A own=([a]='.name = "$hostname"' [b]='.gateway.advertise = "http://localhost:\($port)"' [c]='.gateway += {certificate: "c.pem", key: "c.key"}')
 for name in a b c; do
   jq --arg name $name --argjson port "${gateway[$name]}" \
-    '.name = $name | .data = "data/" + $name | .gateway.port = $port | .operations.port = $port + 1' "$machine/agent.json" >"$machine/$name.json"
+    '.name = $name | .data = "data/" + $name | .gateway.port = $port | .operations.port = $port + 1 | '"${own[$name]}" "$machine/agent.json" >"$machine/$name.json"
 done
 cat >"$machine/policy.yaml" <<'POLICY'
 apiVersion: althing.io/v1

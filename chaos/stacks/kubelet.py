@@ -1,6 +1,6 @@
 """Plays scheduler, kubelet and kube-proxy for the pods that Althing's workloads get. Usage: kubelet.py API TOKEN AUTHORITY
 
-Each pod gets network and mount namespaces of its own. Its init containers run as they are written, with BusyBox's programs.
+Each pod gets network and mount namespaces of its own. Its init containers run as they are written, with BusyBox's programs and curl.
 In place of its image runs pod_server.py. Run this in a network namespace whose bridge `pods` has 10.244.0.1/24.
 """
 
@@ -53,15 +53,16 @@ def start(pod: Any, path: str) -> Running:
     number = next(NUMBERS)
     address = f"10.244.0.{number}"
     service = ask("GET", f"namespaces/{pod['metadata']['namespace']}/services/{pod['metadata']['labels'][WORKLOAD]}")["spec"]["clusterIP"]
-    ask("POST", f"{path}/binding", {"metadata": {"name": pod["metadata"]["name"]}, "target": {"name": NODE}})
+    if "nodeName" not in pod["spec"]:
+        ask("POST", f"{path}/binding", {"metadata": {"name": pod["metadata"]["name"]}, "target": {"name": NODE}})
     container = pod["spec"]["containers"][0]
     lines = ["echo", "read -r _", "exec >&2", "ip link set eth0 up", f"ip address add {address}/24 dev eth0", f"ip address add {service} dev eth0"]
-    lines += ["mount -t tmpfs none /mnt", "mkdir /mnt/models /mnt/bin", "busybox --install -s /mnt/bin"]
+    lines += ["mount -t tmpfs none /mnt", "mkdir /mnt/models /mnt/bin", "busybox --install -s /mnt/bin", 'ln -s "$(command -v curl)" /mnt/bin']
     for first in pod["spec"].get("initContainers", []):
         env = [f"{one['name']}={one['value']}" for one in first["env"]]
         lines.append(shlex.join(["env", "-i", "-C", first["workingDir"], "PATH=/mnt/bin", *env, *first["command"]]))
     port = str(container["ports"][0]["containerPort"])
-    lines.append(shlex.join(["exec", sys.executable, str(Path(__file__).with_name("pod_server.py")), port]))
+    lines.append(shlex.join(["exec", sys.executable, str(Path(__file__).with_name("pod_server.py")), f":{port}"]))
     process = subprocess.Popen(["unshare", "--net", "--mount", "sh", "-ec", "\n".join(lines)], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
     assert process.stdin and process.stdout
     process.stdout.readline()

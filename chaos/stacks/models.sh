@@ -1,13 +1,5 @@
 # One agent in front of ONNX, MLServer and llama.cpp, asked by the clients of OpenAI and Triton. Part of chaos/stacks.sh.
-
-# MLServer has no release for a newer Python.
-install_mlserver() { from_conda mlserver python=3.12 pip && from_pypi mlserver mlserver mlserver-mlflow scikit-learn skl2onnx; }
-# Release 2 of the hub's client fails where HF_HUB_ETAG_TIMEOUT is very long.
-convert_model() { from_pypi gguf gguf 'huggingface_hub<2' && "$cache/gguf/bin/python" chaos/stacks/to_gguf.py "$cache/smollm2.gguf"; }
-need llama from_conda llama 'llama.cpp=*=cpu*'
-need mlserver install_mlserver
-need clients from_pypi clients openai 'tritonclient[grpc,http]'
-need gguf convert_model
+need_models
 
 "$cache/mlserver/bin/python" chaos/stacks/train.py "$dir" >"$dir/train.log" 2>&1 &
 training=$!
@@ -36,11 +28,11 @@ althing model tag flowers runs=mlserver >/dev/null
   althing version register flowers v1 "$dir/flowers" --format mlflow --io-schema "$dir/schema.json"
   althing version register chat v1 "$cache/smollm2.gguf"
 } >"$dir/register.log" 2>&1
-rollouts=("$(soon roll_out flowers v1)")
+soon roll_out flowers v1 >/dev/null
 holds "while MLServer starts, the agent says that it loads" soon status 'any(.loading[]; .model == "flowers")'
-rollouts+=("$(soon roll_out iris v1)" "$(soon roll_out chat v1)")
-for rollout in "${rollouts[@]}"; do soon shows "rollouts/$rollout" '.rollout.state == "succeeded"' >/dev/null; done
-holds "one agent serves iris in ONNX, flowers in MLServer and chat in llama.cpp" status '[.serving[].stable] == ["v1", "v1", "v1"]'
+for model in iris chat; do soon roll_out $model v1 >/dev/null; done
+for model in iris flowers chat; do ends $model v1 succeeded; done
+holds "one agent serves iris in ONNX, flowers in MLServer and chat in llama.cpp" soon status '[.serving[].stable] == ["v1", "v1", "v1"]'
 
 "$cache/clients/bin/python" chaos/stacks/callers.py "$gateway" "$dir/answers.json" "$dir/enough" >"$dir/callers.log" 2>&1 &
 callers=$!
@@ -53,5 +45,5 @@ holds "after an edit of its entry, a second llama.cpp has taken chat over" grep 
 touch "$dir/enough"
 holds "no request failed, and every answer was right" wait $callers
 holds "the first llama.cpp has ended" soon eval '(($(ls "$machine"/data/agent/servers | wc -l) == 2))'
-holds "the agent has no trouble" status '.troubles == [] and .loading == []'
+holds "the agent has no trouble" soon status '.troubles == [] and .loading == []'
 cat "$dir/callers.log"

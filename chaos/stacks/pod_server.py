@@ -1,4 +1,4 @@
-"""A model's server for kubelet.py. Usage: pod_server.py PORT [FILE]
+"""A model's server for kubelet.py. Usage: pod_server.py [HOST]:PORT [FILE]
 
 It speaks the Open Inference Protocol. It answers with the number in FILE, by default /mnt/models/model.json,
 and fails once the file exists that it names as `harm`.
@@ -37,4 +37,5 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.write(text)
 
 
-ThreadingHTTPServer(("", int(sys.argv[1])), Handler).serve_forever()
+host, _, port = sys.argv[1].partition(":")
+ThreadingHTTPServer((host, int(port)), Handler).serve_forever()

@@ -60,7 +60,7 @@ class Line:
         return int(line.split()[1]), answer
 
 
-async def call(first: int, enough: Path, run: str, operations: int, token: Path, *models: str) -> bool:
+async def call(first: int, enough: Path, run: str, rest: float, operations: int, token: Path, *models: str) -> bool:
     """Asks two proxies in turn. As a balancer does, it asks the other one if a connection breaks, and only then."""
     counts: Counter[str] = Counter()
     users = itertools.count()
@@ -86,7 +86,7 @@ async def call(first: int, enough: Path, run: str, operations: int, token: Path,
                 print("failed:", model, status, answer, time.time())
             if run == "labels":
                 labels.append({"model": model, "unit": user, "label": 1})
-            await asyncio.sleep(0.005)
+            await asyncio.sleep(rest)
 
     async def label() -> None:
         line = Line(operations)
@@ -124,8 +124,8 @@ def main() -> None:
     match sys.argv[1:]:
         case ["serve", first]:
             asyncio.run(serve(int(first)))
-        case ["call", first, enough, run, operations, token, *models]:
-            sys.exit(not asyncio.run(call(int(first), Path(enough), run, int(operations), Path(token), *models)))
+        case ["call", first, enough, run, rest, operations, token, *models]:
+            sys.exit(not asyncio.run(call(int(first), Path(enough), run, float(rest), int(operations), Path(token), *models)))
         case ["delays", agent, callers]:
             delays(Path(agent), Path(callers))
         case ["tell", path, command]:
