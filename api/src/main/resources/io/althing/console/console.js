@@ -391,7 +391,7 @@ async function unseenLoss(button) {
   if (!button.dataset.post.endsWith('/abort')) return undefined;
   const now = (await buttonNow('[data-post$="/abort"]', 2000))?.what ?? '';
   const shown = dialog.querySelector('#ask-what').textContent;
-  const losses = words => words.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:|will not escalate/g)?.map(loss => loss.replace(/[.,;]$/, '')) ?? [];
+  const losses = words => words.match(/\S+ will serve no version of \S+|\S+ will keep \S+|\S+ will serve \S+ \S+ \(quarantined:/g)?.map(loss => loss.replace(/[.,;]$/, '')) ?? [];
   return losses(now).some(loss => !losses(shown).includes(loss)) ? `By now: ${now}` : undefined;
 }
 

@@ -43,9 +43,9 @@ public record ApiResponse(String region, int status, HttpHeaders headers, byte[]
         } catch (JsonProcessingException e) {
             throw new UserError(ExitCode.REFUSED,
                     region + " answered HTTP " + status + " with something that is not JSON; is this an Althing API?",
-                    e);
+                    e).about(region);
         } catch (IOException e) {
-            throw new UserError(ExitCode.REFUSED, region + ": " + e.getMessage(), e);
+            throw new UserError(ExitCode.REFUSED, region + ": " + e.getMessage(), e).about(region);
         }
     }
 

@@ -7,6 +7,7 @@ public class UserError extends RuntimeException {
     private final int exitCode;
     private final ErrorKind kind;
     private String rule = "";
+    private String subject = "";
 
     /**
      * @param exitCode one of {@link ExitCode}
@@ -52,6 +53,17 @@ public class UserError extends RuntimeException {
     public UserError withRule(String word) {
         rule = word;
         return this;
+    }
+
+    /** Notes what the text is about and names first, such as a region. */
+    public UserError about(String named) {
+        subject = named;
+        return this;
+    }
+
+    /** The text, as one of several about different subjects. */
+    public String textAbout(String named) {
+        return subject.equals(named) ? text() : named + ": " + text();
     }
 
     /** Empty if it has none. */

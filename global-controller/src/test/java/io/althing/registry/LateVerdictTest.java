@@ -291,6 +291,7 @@ class LateVerdictTest {
                 Papers.failedAnalysis(later, new RollbackVoteId(later.ulid()), harmful, Town.AP));
         later.confirmAll();
         later.promote(later.rollout(Town.V2, Town.AP), Town.AP);
+        later.does(Town.OPERATOR, new Command.LiftQuarantine(Town.DIGITS, Town.V2, "it is fine now"));
         later.live(Town.V3);
         later.does(Town.agent(Town.AP), Papers.alone(Town.AP, harmful, 1, true));
         later.does(Town.OPERATOR, later.rollback(Optional.of(Town.V3)));

@@ -242,7 +242,19 @@ class ProvenHarmStoryTest {
     }
 
     @Test
-    void an_approval_does_not_bring_a_version_back_to_regions_in_which_it_failed_or_was_aborted() {
+    void an_approval_does_not_bring_a_version_back_to_regions_in_which_it_was_aborted() {
+        town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)), g -> g);
+        RolloutId first = town.rollout(V2, AP, US);
+        List.of(AP, US).forEach(r -> town.promote(first, r));
+        RolloutId next = town.requests(V2);
+
+        town.does(OPERATOR, new Command.AbortRollout(first, "doubts"));
+        assertThat(Town.REGIONS).filteredOn(r -> town.part(next, r).open()).containsExactly(EU);
+        assertThat(town.rollout(first).cause().parts()).contains(new Cause.AwaitsApproval(next, V2, List.of(EU)));
+    }
+
+    @Test
+    void an_approval_brings_a_version_to_no_region_once_its_failure_stands() {
         town = Town.serving(p -> p.with(new RegionPolicy.Monitoring(200, 86_400_000)), g -> g);
         RolloutId first = town.rollout(V2, AP, US);
         List.of(AP, US).forEach(r -> town.promote(first, r));
@@ -252,8 +264,8 @@ class ProvenHarmStoryTest {
         town.does(agent(AP), verdict(first, AP));
         assertThat(Town.REGIONS).filteredOn(r -> town.part(next, r).open()).containsExactly(EU, US);
         town.does(OPERATOR, new Command.AbortRollout(first, "harm"));
-        assertThat(Town.REGIONS).filteredOn(r -> town.part(next, r).open()).containsExactly(EU);
-        assertThat(town.rollout(first).why()).contains("to bring v2 to eu-west", "althing rollout abort " + next);
+        assertThat(town.rollout(next).state()).isEqualTo(Rollout.State.ABORTED);
+        assertThat(town.rollout(first).cause().parts()).noneMatch(Cause.AwaitsApproval.class::isInstance);
     }
 
     @Test

@@ -20,8 +20,18 @@ class RollbackTargetTableTest {
             # a person may name a version that has served well in another region only, or before a stop
             live v2, rollout v3 us, promote us                          | rollback v2 to v3 | ap eu us | v3
             live v2, stop, confirm, live v2                             | rollback v2 to v1 | ap eu us | v1
-            # nothing from before a stop comes back by itself
+            # a stop withdraws the version that it stops, and no earlier one
+            live v2, stop, confirm, live v3                             | rollback v3       | ap eu us | v1
+            live v2, stop, confirm, live v2                             | rollback v2       | ap eu us | v1
+            live v2, stop, confirm, rollout v3, advance ap, confirm     | fail ap           | ap       | v1
+            live v2, live v3, stop, rollback v2 ap, confirm, live v3    | rollback v3       | ap       | v1
+            # only harm brings a version from before the stop back
             live v2, stop, confirm, rollout v3 ap, advance ap           | abort             | ap       | nothing
+            live v2, stop, confirm, rollout v3, advance ap, confirm     | abort             | ap       | nothing
+            live v2, stop, confirm, rollout v3 ap, advance ap           | unservable v3 ap  | ap       | nothing
+            live v2, stop, confirm, rollout v3, advance ap, confirm     | unservable v3 ap  | ap       | v3
+            # and never one that its callers cannot use
+            live v2, stop, confirm, register-with-other-inputs v4, rollout v4, advance ap | fail ap | ap | nothing
             # an outage costs a region no version
             rollout v2 ap, promote ap, rollout v2, promote ap           | unservable v2 ap  | ap       | v2
             all-at-once eu, unservable v1 eu, rollout v2 eu, advance eu | unservable v2 eu  | eu       | v1
@@ -43,7 +53,7 @@ class RollbackTargetTableTest {
             live v2, rollback eu                                  | rollback eu          | GONE_IN        | VERSION eu-west
             live v2, rollout v3, advance ap                       | rollback eu to v1    | NOT_REACHED    | VERSION eu-west v1
             # after a stop, the refusal names the version that served well before it
-            live v2, stop ap, confirm, live v2                    | rollback v2 ap       | SERVED_WELL    | v2 ap-south v1
+            stop, confirm, live v2                                | rollback v2 ap       | SERVED_WELL    | v2 ap-south v1
             # a version whose only rollout was aborted has not served well
             live v2, rollout v3, promote ap, abort, confirm       | rollback v2 to v3    | GOAL_UNTRIED   | ''
             """)

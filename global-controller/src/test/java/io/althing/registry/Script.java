@@ -3,11 +3,15 @@ package io.althing.registry;
 import static io.althing.registry.Town.DIGITS;
 import static io.althing.registry.Town.OPERATOR;
 
+import io.althing.registry.artifact.IoSchema;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.values.Actor;
 import io.althing.registry.values.Region;
+import io.althing.registry.values.RollbackVoteId;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +29,12 @@ final class Script {
         var script = new Script();
         Stream.of(acts.split(",")).map(String::strip).forEach(script::play);
         return script.town;
+    }
+
+    /** The version's newest rollout. */
+    static Rollout rollout(Town town, String version) {
+        return town.state().all(Table.ROLLOUTS, "").stream().filter(r -> r.version().value().equals(version)).toList()
+                .getLast();
     }
 
     /** Such as {@code rollback v2 ap to v1}. */
@@ -53,7 +63,8 @@ final class Script {
                             ? p.withSteps(List.of(new RegionPolicy.Step.SetWeight(10_000)))
                             : p,
                     g -> g);
-            case "register" -> register(version.orElseThrow());
+            case "register" -> register(Town.version(version.orElseThrow()));
+            case "register-with-other-inputs" -> register(withOtherInputs(Town.version(version.orElseThrow())));
             case "live" -> rollouts.add(town.live(version.orElseThrow()));
             case "request" -> rollouts.add(town.requests(version.orElseThrow()));
             case "rollout" -> rollouts.add(town.rollout(version.orElseThrow(), regions.toArray(Region[]::new)));
@@ -61,7 +72,26 @@ final class Script {
                     new Command.ApproveRollout(rollouts.getLast(), Command.ApprovalMeaning.REJECT, "not now"));
             case "advance" -> regions.forEach(region -> town.advance(rollouts.getLast(), region));
             case "promote" -> regions.forEach(region -> town.promote(rollouts.getLast(), region));
-            case "confirm" -> town.confirmAll();
+            case "confirm" -> (regions.isEmpty() ? Town.REGIONS : regions).forEach(town::confirm);
+            case "monitored" -> regions.forEach(region -> town.monitored(rollouts.getLast(), region));
+            case "wait" -> town.passes(Duration.parse("PT" + act.split(" ", 2)[1]).toMillis());
+            case "fail" -> town.does(Town.agent(regions.getFirst()), Papers.failedAnalysis(town,
+                    new RollbackVoteId(town.ulid()), rollouts.getLast(), regions.getFirst()));
+            case "vote-keep", "vote-rollback" -> regions.forEach(region -> town.does(Town.agent(region),
+                    Papers.vote(town.rollout(rollouts.getLast()).rollbackVote().orElseThrow(), region,
+                            act.startsWith("vote-keep") ? Vote.Choice.KEEP : Vote.Choice.ROLLBACK,
+                            Papers.evidence(1, 0))));
+            case "recovered", "unwell" ->
+                regions.forEach(region -> town.does(Town.agent(region), new Command.ReportRecovery(
+                        rollouts.getLast(), region, act.startsWith("recovered"), "errors", Town.signed(region))));
+            case "hold" -> town.does(limited(regions), new Command.HoldRegion(regions.getFirst(), "moving"));
+            case "absent" -> town.absent(regions.getFirst());
+            case "request-by-own" ->
+                town.does(limited(regions), new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS,
+                        version.orElseThrow(), regions, ""));
+            case "monitoring" -> town = Town.serving(p -> regions.contains(p.region())
+                    ? Papers.approvedBy(0, p).with(new RegionPolicy.Monitoring(200, 86_400_000))
+                    : Papers.approvedBy(0, p), g -> g);
             case "abort" -> town.does(OPERATOR, new Command.AbortRollout(rollouts.getLast(), "doubts"));
             case "stop" -> town.does(OPERATOR, new Command.StopServing(DIGITS, regions, "a break"));
             case "rollback" -> town.does(OPERATOR, rollback(act));
@@ -71,10 +101,25 @@ final class Script {
     }
 
     /** A version that is newer than the town's three. */
-    private void register(VersionId version) {
+    private void register(Command.RegisterVersion version) {
         town.at(Town.NOON);
-        town.does(OPERATOR, Town.version(version));
-        List.of(Town.AP, Town.EU)
-                .forEach(region -> town.does(Town.node(region), new Command.ConfirmArtifacts(DIGITS, version, region)));
+        town.does(OPERATOR, version);
+        List.of(Town.AP, Town.EU).forEach(
+                region -> town.does(Town.node(region),
+                        new Command.ConfirmArtifacts(DIGITS, version.version(), region)));
+    }
+
+    private static Command.RegisterVersion withOtherInputs(Command.RegisterVersion v) {
+        var inputs = List.of(new IoSchema.Tensor("pixels", "FP32", List.of(-1L, 784L)));
+        return new Command.RegisterVersion(DIGITS, v.version(), "", v.artifacts(),
+                new IoSchema(inputs, v.ioSchema().outputs()),
+                v.lineage(), v.metrics());
+    }
+
+    /** An operator whose token is for these regions. */
+    private static Actor limited(List<Region> regions) {
+        return new Actor("erik", Actor.Kind.PERSON, Optional.empty(), List.of(Actor.Role.OPERATOR), "token",
+                Optional.empty(),
+                Optional.of(new Actor.Limits(List.of(), regions)));
     }
 }

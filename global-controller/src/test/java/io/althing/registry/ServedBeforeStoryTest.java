@@ -159,9 +159,9 @@ class ServedBeforeStoryTest {
     }
 
     @Test
-    void a_version_that_every_region_serves_is_good_again_although_one_was_put_on_hold() {
+    void a_hold_lifts_no_quarantine_although_every_region_serves_the_version() {
         secondTryWhileApIsHeld(true);
-        assertThat(town.stored(V2).quarantine()).isEmpty();
+        assertThat(town.stored(V2).quarantine()).isPresent();
     }
 
     @Test

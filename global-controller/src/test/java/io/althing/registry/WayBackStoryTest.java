@@ -131,18 +131,6 @@ class WayBackStoryTest {
     }
 
     @Test
-    void a_version_that_came_back_region_by_region_is_a_way_back_again_once_all_have_it() {
-        town.live(Town.V2);
-        rollsBack(Town.V2);
-        town.confirmAll();
-        for (Region region : Town.REGIONS) {
-            assertThat(town.stored(Town.V2).quarantine()).isPresent();
-            town.promote(town.rollout(Town.V2, region), region);
-        }
-        assertThat(town.stored(Town.V2).quarantine()).isEmpty();
-    }
-
-    @Test
     void whoever_aborts_a_slow_way_back_can_still_take_the_fast_one() {
         town.live(Town.V2);
         RolloutId slow = town.rollout(Town.V1);

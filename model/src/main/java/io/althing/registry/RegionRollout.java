@@ -147,6 +147,11 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
         return phase == Phase.ROLLED_BACK;
     }
 
+    /** Whether the region has left the version for harm, and has yet to tell whether its users have recovered. */
+    public boolean watching() {
+        return recovery == Recovery.WATCHING;
+    }
+
     /** Its state. */
     public Part state() {
         var now = new Part.Step(step, weightBasisPoints, stepSince, passed >= step, lifted >= step);

@@ -89,12 +89,17 @@ public record Rollout(RolloutId id, ModelName model, VersionId version, Kind kin
             return this == RUNNING || this == PAUSED || this == MONITORING;
         }
 
+        /** Whether it has ended with its version in some regions or all. */
+        public boolean succeeded() {
+            return this == SUCCEEDED || this == SUCCEEDED_PARTLY;
+        }
+
         /** Whether it has gone wrong for good. One that is monitored may have, too: see {@link RolloutOutcome}. */
         public boolean failed() {
             return !active() && this != MONITORING && this != SUCCEEDED;
         }
 
-        /** Whether nothing will change it any more, whatever its regions do; see {@link Rollout#ended}. */
+        /** Whether it moves no users any more; see {@link Rollout#ended}. A rollback that is left unanswered still escalates it. */
         public boolean ended() {
             return !active() && this != MONITORING && this != ROLLING_BACK && this != ROLLED_BACK;
         }

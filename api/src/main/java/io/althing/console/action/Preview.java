@@ -39,11 +39,9 @@ public record Preview(RegistryState state, Actor reader) {
     private static final String ANOTHER = " If another version does harm, press \"Roll back\" beside that.";
 
     public String abort(Rollout rollout) {
-        if (rollout.state() == Rollout.State.ROLLING_BACK) {
-            return "The rollback has begun and stands. This ends the rollout without waiting for its regions, and it will not escalate"
-                    + " if one does not confirm.";
-        }
-        return rollout.state().ended() ? "" : ending(rollout, new Command.AbortRollout(rollout.id(), REASON));
+        return rollout.state().failed() || rollout.state().ended()
+                ? ""
+                : ending(rollout, new Command.AbortRollout(rollout.id(), REASON));
     }
 
     public String reject(Rollout rollout) {

@@ -145,12 +145,10 @@ public record RolloutPage(PageLayout layout, Optional<RollbackButtons> recall, L
                     new Action("Resume without evidence", path + "resume", operates, "reason", WITHOUT_EVIDENCE, ""),
                     new Action("Abort", path + "abort", operates, "reason", "{}", "stop"))
                     .filter(action -> !waivable.isEmpty() || !action.body().equals(WITHOUT_EVIDENCE)).toList();
-            case ROLLING_BACK ->
-                List.of(new Action("Stop waiting", path + "abort", operates, "reason",
-                        "{}", ""));
+
             case MONITORING -> List.of(new Action("Switch back", path + "abort", operates, "reason", "{}",
                     "stop"));
-            case ROLLED_BACK, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> List.of();
+            case ROLLING_BACK, ROLLED_BACK, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> List.of();
         };
     }
 

@@ -115,10 +115,12 @@ class PreviewTest {
     }
 
     @Test
-    void an_abort_during_a_rollback_says_that_it_ends_the_escalation() {
+    void a_rollout_that_is_rolling_back_offers_no_way_to_end_its_escalation() {
         RolloutId id = town.live(Town.V2);
         town.does(Town.OPERATOR, town.rollback(Optional.of(Town.V2)));
-        assertThat(RolloutPage.of(town.state(), id, FRAME).orElseThrow().onAbort()).contains("will not escalate");
+
+        assertThat(town.rollout(id).state()).isEqualTo(Rollout.State.ROLLING_BACK);
+        assertThat(RolloutPage.of(town.state(), id, FRAME).orElseThrow().actions()).isEmpty();
     }
 
     @Test

@@ -53,6 +53,7 @@ final class FuzzRun {
     private Instant now = SimClock.BEGINNING;
     private long refusedAtTheEdge;
     private boolean replicated;
+    private boolean untilFirstFind;
 
     FuzzRun(long seed, Codecs codecs) {
         this(seed, codecs, new Seals());
@@ -98,6 +99,21 @@ final class FuzzRun {
     /** Has the life go through two replicas, whatever its seed says. */
     void replicate() {
         replicated = true;
+    }
+
+    /** Lives until a promise is broken, and no longer. */
+    Optional<FuzzFinding> firstFind() {
+        untilFirstFind = true;
+        try {
+            live();
+        } catch (Found _) {
+            // the rest of the life would tell no more
+        }
+        return findings.stream().findFirst();
+    }
+
+    private static final class Found extends RuntimeException {
+        private static final long serialVersionUID = 1L;
     }
 
     /** How many commands reached the log. */
@@ -310,6 +326,9 @@ final class FuzzRun {
     }
 
     private void send(Judge replicas, Ask ask, String requestId) {
+        if (untilFirstFind && !findings.isEmpty()) {
+            throw new Found();
+        }
         var proposal = new Proposal(requestId, ask.actor(), NODE, ask.revision(), ask.command());
         byte[] payload;
         try {

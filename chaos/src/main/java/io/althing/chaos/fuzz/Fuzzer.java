@@ -122,7 +122,7 @@ public final class Fuzzer {
     }
 
     private static Optional<Breach> broken(FuzzRun life) {
-        return life.live().findings().stream().findFirst()
+        return life.firstFind()
                 .map(f -> new Breach(f.promise(), f.what(), f.commands().size()));
     }
 

@@ -1,5 +1,6 @@
 package io.althing.chaos.promise;
 
+import io.althing.registry.Cause;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.command.Event;
@@ -32,10 +33,13 @@ final class LimitsHold implements Promise {
                 case Event.RegionAdvanced e -> part(moment, limits, e.rollout(), e.region(), wrong);
                 case Event.RegionRolledBack e -> part(moment, limits, e.rollout(), e.region(), wrong);
                 case Event.VersionCleared e -> judge(moment, limits, e.model(), allRegions, wrong);
-                case Event.VersionQuarantined e -> judge(moment, limits, e.model(), allRegions.stream()
-                        .filter(region -> moment.past().target(e.model(), region)
-                                .filter(t -> t.names(e.version())).isPresent())
-                        .toList(), wrong);
+                // the verdict is a region's, whoever ends the rollout
+                case Event.VersionQuarantined e when !(e.cause() instanceof Cause.UndecidedHarm) -> judge(moment,
+                        limits, e.model(), allRegions.stream()
+                                .filter(region -> moment.past().target(e.model(), region)
+                                        .filter(t -> t.names(e.version())).isPresent())
+                                .toList(),
+                        wrong);
                 default -> {
                 }
             }

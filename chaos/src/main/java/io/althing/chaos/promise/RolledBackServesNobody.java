@@ -41,7 +41,7 @@ final class RolledBackServesNobody implements Promise {
                         .abortScope() == GlobalPolicy.AbortScope.FLEET)
                 .ifPresent(rollout -> targets(moment, rollout)
                         .stream().filter(target -> !alone(moment, rollout, target))
-                        .filter(target -> !vetoed(moment, rollout, target))
+                        .filter(target -> !spared(moment, rollout, target))
                         .forEach(target -> judge(target, rollout.version(), wrong))));
         if (moment.changed().contains(Table.TARGETS) || moment.changed().contains(Table.ROLLOUTS)) {
             moment.state().all(Table.TARGETS, "").forEach(target -> canary(moment, target, wrong));
@@ -78,14 +78,17 @@ final class RolledBackServesNobody implements Promise {
                 && only(moment.state(), target, rollout.version());
     }
 
-    /** Whether the region had the version before the rollout, as has a region with a veto: a person decides for both. */
-    private static boolean vetoed(Moment moment, Rollout rollout, ServingTarget target) {
+    /** Whether the region had the version before the rollout, and it is only slower than another or a region with a veto had it too. */
+    private static boolean spared(Moment moment, Rollout rollout, ServingTarget target) {
         Predicate<Region> earlier = region -> moment.past().part(rollout.id(), region)
                 .map(part -> part.previous().equals(Optional.of(rollout.version())))
                 .orElseGet(() -> moment.past().target(rollout.model(), region)
                         .filter(was -> was.names(rollout.version())).isPresent());
-        return earlier.test(target.region()) && Policies.global(moment.state(), rollout.policySet()).rollbackVote()
-                .veto().stream().anyMatch(earlier);
+        boolean slower = !moment.has(Event.VersionQuarantined.class)
+                && WellServedStays.aboutSpeed(moment, rollout.rollbackVote().orElseThrow());
+        return earlier.test(target.region())
+                && (slower || Policies.global(moment.state(), rollout.policySet()).rollbackVote()
+                        .veto().stream().anyMatch(earlier));
     }
 
     private static boolean only(RegistryState state, ServingTarget target, VersionId version) {

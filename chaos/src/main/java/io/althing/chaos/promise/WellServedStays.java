@@ -52,7 +52,7 @@ final class WellServedStays implements Promise {
 
     private static boolean saysNothing(Moment moment, RolloutId id) {
         return moment.command().filter(command -> switch (command) {
-            case Command.AbortRollout abort -> abort.rollout().equals(id);
+            case Command.AbortRollout abort -> abort.rollout().equals(id) && !failed(moment, id);
             case Command.ApproveRollout word ->
                 word.rollout().equals(id) && word.meaning() == Command.ApprovalMeaning.REJECT;
             case Command.OpenRollbackVote _,Command.CastVote _ ->
@@ -69,5 +69,13 @@ final class WellServedStays implements Promise {
                 .flatMap(paper -> paper.evidence().metrics().stream())
                 .filter(metric -> metric.components().stream().allMatch(wealth -> wealth.atLeast(PROOF)))
                 .map(metric -> metric.name().startsWith("latency")).distinct().toList().equals(List.of(true));
+    }
+
+    /** Whether a region's analysis has failed in the rollout, in more than latencies. */
+    private static boolean failed(Moment moment, RolloutId id) {
+        return moment.state().all(Table.ROLLBACK_VOTES, "").stream()
+                .anyMatch(vote -> vote.rollout().equals(id) && vote.checkCounts().isPresent())
+                && moment.state().get(Table.ROLLOUTS, id.value()).flatMap(Rollout::rollbackVote)
+                        .filter(vote -> aboutSpeed(moment, vote)).isEmpty();
     }
 }

@@ -40,10 +40,10 @@ final class Failing {
         } catch (UncheckedIOException e) {
             throw unreadable(log, Objects.requireNonNull(e.getCause(), "it always has one"));
         } catch (MalformedException e) {
-            throw new UserError(ExitCode.REFUSED, log + ": " + e.getMessage(), e);
+            throw new UserError(ExitCode.REFUSED, log + ": " + e.getMessage(), e).about(log);
         } catch (NoSuchElementException e) {
             throw new UserError(ExitCode.REFUSED, log + ": " + e.getMessage()
-                    + "; `althing audit verify` names everything that is missing", e);
+                    + "; `althing audit verify` names everything that is missing", e).about(log);
         }
     }
 
@@ -61,9 +61,7 @@ final class Failing {
                 if (cluster.json()) {
                     ProgramErrors.print(cluster.err(), place.region(), e);
                 } else {
-                    boolean named = e.text().startsWith(place.region() + ":")
-                            || e.text().startsWith(place.region() + " ");
-                    cluster.err().println("althing: " + (named ? "" : place.region() + ": ") + e.text());
+                    cluster.err().println("althing: " + e.textAbout(place.region()));
                 }
                 exit = worse(exit, e.exitCode());
             }
@@ -84,7 +82,7 @@ final class Failing {
         }
         return e instanceof FileSystemException
                 ? new UserError(ExitCode.USAGE, why(e), e)
-                : new UserError(ExitCode.UNREACHABLE, log + " cannot be read: " + why(e), e);
+                : new UserError(ExitCode.UNREACHABLE, log + " cannot be read: " + why(e), e).about(log);
     }
 
     /** What went wrong, for people; of a file it says which. */

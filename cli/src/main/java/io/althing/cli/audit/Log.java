@@ -73,7 +73,7 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
         return switch (new TrustCheck(demanded).evaluate(checkpoint)) {
             case Trust.Trusted trusted -> trusted;
             case Trust.Untrusted untrusted -> throw new UserError(ExitCode.REFUSED,
-                    name + ": the checkpoint is not believed: " + untrusted.reason());
+                    name + ": the checkpoint is not believed: " + untrusted.reason()).about(name);
         };
     }
 
@@ -94,7 +94,7 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
 
     /** Why there is no checkpoint, and when there will be one. */
     UserError noCheckpoint() {
-        return local
+        UserError none = local
                 ? new UserError(ExitCode.REFUSED, name + ": there is no checkpoint among these files, so nothing can be"
                         + " verified; `althing audit fetch` copies a log with its checkpoint")
                 : new UserError(ExitCode.UNREACHABLE,
@@ -102,6 +102,7 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
                                 + " comes about a second after the first entry, once "
                                 + policy.flatMap(Log::quorum).orElse("enough witnesses")
                                 + " cosign it: ask again then. If none comes, `althing status` names nodes that are down or differ");
+        return none.about(name);
     }
 
     private static Optional<String> quorum(TrustPolicy policy) {
@@ -153,7 +154,7 @@ record Log(String name, TileSource tiles, boolean local, Optional<TrustPolicy> p
         if (report instanceof VerificationReport.Damaged damaged) {
             throw new UserError(ExitCode.REFUSED, name + " is NOT what its checkpoint says:\n  "
                     + damaged.findings().stream().limit(5).map(Finding::describe).collect(Collectors.joining("\n  "))
-                    + "\n  `althing audit verify` lists all");
+                    + "\n  `althing audit verify` lists all").about(name);
         }
     }
 }

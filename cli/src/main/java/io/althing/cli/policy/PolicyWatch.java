@@ -231,14 +231,16 @@ public final class PolicyWatch {
     private void take(Path file, Watched its, byte[] bytes) {
         its.waits = false;
         its.pause = LOOKS_BETWEEN_TRIES;
+        PolicyFile.Result read = PolicyFile.read(file.toString(), bytes);
         try {
-            tell(its, file + ": " + act(file, PolicyFile.read(file.toString(), bytes), its));
+            tell(its, file + ": " + act(file, read, its));
         } catch (UserError e) {
             Holdup holdup = Holdup.of(e);
             its.waits = holdup != Holdup.FOR_GOOD;
             its.asks.filter(asked -> holdup == Holdup.SHARED)
                     .ifPresent(asked -> ahead.putIfAbsent(asked.model(), file));
-            tell(its, (e.text().startsWith(file.toString()) ? "" : file + ": ") + e.text()
+            // each fault names its file
+            tell(its, (read instanceof PolicyFile.Result.Faulty ? "" : file + ": ") + e.text()
                     + (its.waits ? "; trying again" : ""));
         }
         if (!its.waits && its.asks.isPresent()) {

@@ -31,6 +31,7 @@ import io.althing.registry.rules.policy.PolicyEvolution;
 import io.althing.registry.rules.region.RegionEvolution;
 import io.althing.registry.rules.rollback.Alarms;
 import io.althing.registry.rules.rollback.LocalRollbacks;
+import io.althing.registry.rules.rollback.ReportDeadlines;
 import io.althing.registry.rules.rollback.StandingEvolution;
 import io.althing.registry.rules.rollout.RolloutEvolution;
 import io.althing.registry.values.ModelName;
@@ -169,8 +170,10 @@ final class Evolution {
             case Event.PauseLifted e -> RolloutEvolution.step(draft, e.rollout(), e.region(),
                     e, at);
             case Event.RegionRolledBack e -> RolloutEvolution.back(draft, e, at);
-            case Event.RegionRecovery e -> RolloutEvolution.part(draft, e.rollout(), e.region(),
-                    e, at);
+            case Event.RegionRecovery e -> {
+                RolloutEvolution.part(draft, e.rollout(), e.region(), e, at);
+                ReportDeadlines.heard(draft, e.rollout());
+            }
             case Event.TargetChanged e -> {
                 StandingEvolution.leaving(draft, e);
                 RolloutEvolution.target(draft, e, at);

@@ -10,6 +10,7 @@ import io.althing.registry.rules.core.RollCalls;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
+import io.althing.registry.rules.rollback.ReportDeadlines;
 import io.althing.registry.rules.rollback.Settlement;
 import io.althing.registry.values.Region;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class RolloutOutcomes {
             case ROLLING_BACK -> awaiting(Result.FAILED, Kind.ROLLBACK, Targets.unconfirmed(state, rollout));
             case ROLLED_BACK -> rollout.ended(parts)
                     ? ended(Result.FAILED)
-                    : awaiting(Result.FAILED, Kind.RECOVERY, Settlement.silent(state, rollout));
+                    : awaiting(Result.FAILED, Kind.RECOVERY, ReportDeadlines.silent(state, rollout));
             case SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> ended(Result.FAILED);
         };
     }
@@ -44,7 +45,7 @@ public final class RolloutOutcomes {
     private static RolloutOutcome running(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
         List<Region> open = parts.stream().filter(RegionRollout::open).map(RegionRollout::region).toList();
         return open.isEmpty()
-                ? pending(Kind.CONFIRMATION, Settlement.silent(state, rollout))
+                ? pending(Kind.CONFIRMATION, ReportDeadlines.silent(state, rollout))
                 : pending(Kind.STEPS, open);
     }
 

@@ -157,8 +157,9 @@ final class RolloutCheck {
             case ROLLING_BACK ->
                 before.active() || before == Rollout.State.MONITORING || before == Rollout.State.ROLLING_BACK;
             case ROLLED_BACK, RECOVERED -> before == Rollout.State.ROLLING_BACK || before == Rollout.State.ROLLED_BACK;
-            case ESCALATED -> before == Rollout.State.ROLLING_BACK || before == Rollout.State.ROLLED_BACK
-                    || (before.analysed() && rollout.parts.values().stream().anyMatch(RolloutAccount.Part::full));
+            case ESCALATED -> before.analysed()
+                    ? rollout.parts.values().stream().anyMatch(RolloutAccount.Part::full)
+                    : before != Rollout.State.AWAITING_APPROVAL && before != Rollout.State.ESCALATED;
             case ABORTED ->
                 before.active() || before == Rollout.State.MONITORING || before == Rollout.State.ROLLING_BACK;
         };

@@ -5,6 +5,7 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
+import io.althing.registry.Served;
 import io.althing.registry.Table;
 import io.althing.registry.TableScan;
 import io.althing.registry.Vote;
@@ -173,5 +174,11 @@ public final class Rollouts {
     public static boolean harmed(RegistryState state, RegionRollout part) {
         return part.recovery() != RegionRollout.Recovery.NONE || foundHarm(part)
                 || state.get(Table.JOURNAL_MARKS, Table.key(part.region(), part.rollout())).isPresent();
+    }
+
+    /** The version's rollout that answers for it in the region: the model's latest, or else the one by which it became a rollback target there. */
+    public static Optional<RolloutId> brought(RegistryState state, ModelName model, VersionId version, Region region) {
+        return latest(state, model).filter(rollout -> rollout.version().equals(version)).map(Rollout::id)
+                .or(() -> state.get(Table.SERVED, Table.key(model, region, version)).flatMap(Served::broughtBy));
     }
 }

@@ -50,6 +50,10 @@ public final class Targets {
                 && part.recovery() != RegionRollout.Recovery.WATCHING;
     }
 
+    public static Optional<ServingTarget> of(RegistryState state, ModelName model, Region region) {
+        return state.get(Table.TARGETS, Table.key(model, region));
+    }
+
     public static List<ServingTarget> of(RegistryState state, Region region) {
         return state.all(Table.TARGETS, "").stream().filter(t -> t.region().equals(region)).toList();
     }

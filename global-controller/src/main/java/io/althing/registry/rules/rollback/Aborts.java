@@ -53,9 +53,10 @@ public final class Aborts {
         return story.accepted();
     }
 
-    /** Names the rollout that would still bring the aborted version to other regions. */
+    /** Names the rollout that would still bring the aborted version to other regions. After a failed analysis, the quarantine ends that too. */
     private static Optional<Cause> waiting(RegistryState state, Rollout rollout) {
-        return Rollouts.again(state, rollout).map(next -> LateAbort.brings(state, next));
+        return Rollouts.again(state, rollout).filter(_ -> Rollouts.failedIn(state, rollout).isEmpty())
+                .map(next -> LateAbort.brings(state, next));
     }
 
     /** Names the other regions that keep the aborted version: for want of another, or because an earlier rollout brought it. */

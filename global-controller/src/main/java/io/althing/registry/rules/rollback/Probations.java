@@ -43,11 +43,10 @@ public final class Probations {
                 && state.get(Table.TARGETS, Table.key(rollout.model(), verdict.region()))
                         .flatMap(target -> target.probation()).filter(own -> own.rollout().equals(rollout.id()))
                         .isPresent();
-        boolean succeeded = rollout.state() == Rollout.State.SUCCEEDED
-                || rollout.state() == Rollout.State.SUCCEEDED_PARTLY;
+
         boolean overtaken = Rollouts.latest(state, rollout.model()).filter(latest -> !latest.id().equals(rollout.id()))
                 .filter(latest -> !latest.state().ended() || UnnamedVersion.reachedUsers(state, latest)).isPresent();
-        return failed && succeeded && !overtaken
+        return failed && rollout.state().succeeded() && !overtaken
                 && Rollouts.beside(state, rollout.model()).isEmpty()
                         ? Optional.of(new Event.RolloutMoved(rollout.id(), Rollout.State.MONITORING,
                                 new Cause.ProbationFailed(rollout.version(), verdict.region())))

@@ -31,21 +31,22 @@ final class Recoveries {
                                 new Cause.StoppedBeforeRecovery(List.of()), Optional.empty()))));
     }
 
-    /** Where a rollout that is rolled back moves once no region watches. */
+    /** Where a rollout that is over moves once no region watches. Only one that was rolled back as a whole counts as recovered. */
     static List<Event> verdict(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
         if (!with(parts, Recovery.WATCHING).isEmpty()) {
             return List.of();
         }
         List<Region> ill = with(parts, Recovery.NOT_RECOVERED);
         if (!ill.isEmpty()) {
-            return List.of(moved(rollout, Rollout.State.ESCALATED,
-                    new Cause.NotRecovered(ill)));
+            return escalated(rollout, new Cause.NotRecovered(ill));
         }
-        return with(parts, Recovery.RECOVERED).isEmpty() || !with(parts, Recovery.UNKNOWN).isEmpty()
-                ? List.of()
-                : List.of(
-                        moved(rollout, Rollout.State.RECOVERED,
-                                new Cause.Recovered(with(parts, Recovery.RECOVERED), unserved(state, rollout, parts))));
+        return rollout.state() != Rollout.State.ROLLED_BACK || with(parts, Recovery.RECOVERED).isEmpty()
+                || !with(parts, Recovery.UNKNOWN).isEmpty()
+                        ? List.of()
+                        : List.of(
+                                moved(rollout, Rollout.State.RECOVERED,
+                                        new Cause.Recovered(with(parts, Recovery.RECOVERED),
+                                                unserved(state, rollout, parts))));
     }
 
     private static List<Region> unserved(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
@@ -67,6 +68,12 @@ final class Recoveries {
 
     private static Optional<Rollout> rolledBack(RegistryState state, RolloutId id) {
         return state.get(Table.ROLLOUTS, id.value()).filter(rollout -> rollout.state() == Rollout.State.ROLLED_BACK);
+    }
+
+    /** People are called. That the rollout once succeeded tells them nothing. */
+    static List<Event> escalated(Rollout rollout, Cause cause) {
+        return List.of(new Event.RolloutMoved(rollout.id(), Rollout.State.ESCALATED,
+                rollout.state() == Rollout.State.SUCCEEDED ? cause : cause.and(rollout.cause())));
     }
 
     private static Event moved(Rollout rollout, Rollout.State to, Cause cause) {

@@ -1,51 +1,72 @@
 package io.althing.registry.rules.rollback;
 
+import io.althing.registry.ActiveRollout;
 import io.althing.registry.Cause;
+import io.althing.registry.Clock;
+import io.althing.registry.Deadline;
+import io.althing.registry.LastRollback;
 import io.althing.registry.RegionRollout;
+import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.ShortCauses;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
+import io.althing.registry.policy.RegionPolicy;
+import io.althing.registry.rules.core.Deadlines;
 import io.althing.registry.rules.core.DecisionContext;
+import io.althing.registry.rules.core.Draft;
 import io.althing.registry.rules.core.PendingEvents;
+import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.Silence;
+import io.althing.registry.rules.policy.ModelPolicies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.standing.RollbackTarget;
+import io.althing.registry.rules.standing.Standings;
+import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
+import io.althing.registry.values.VersionId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** How long a rollout waits for its regions' reports, and what becomes of it if they stay away. */
+/**
+ * Whose reports a rollout waits for, for how long, and what becomes of it if they stay away. A rollback for harm that is left unanswered escalates the
+ * version's rollout, however that has ended.
+ */
 public final class ReportDeadlines {
     private ReportDeadlines() {}
 
     /** A rollout does not wait for ever for a region that says nothing. */
     public static List<Event> atDeadline(DecisionContext context, RolloutId id) {
         Optional<Rollout> found = context.state().get(Table.ROLLOUTS, id.value());
-        List<Region> silent = found.map(r -> Settlement.silent(context.state(), r)).orElseGet(List::of);
+        List<Region> silent = found.map(r -> silent(context.state(), r)).orElseGet(List::of);
         if (found.isEmpty() || silent.isEmpty()) {
             // the regions that it waited for may be absent by now
             return Settlement.next(context.state(), id);
         }
         Rollout rollout = found.get();
-        List<Cause.LateRegion> who = silent.stream().map(region -> new Cause.LateRegion(region,
-                context.state().get(Table.TARGETS, Table.key(rollout.model(), region)).flatMap(ServingTarget::fault)))
-                .toList();
+
         return switch (rollout.state()) {
             case RUNNING, MONITORING -> Rollouts.parts(context.state(), rollout).stream()
                     .anyMatch(p -> p.full() && silent.contains(p.region())
                             && Silence.allowed(context.state(), rollout, p))
                                     ? List.of(new Event.ReportsAwaited(id,
                                             Silence.now(context.state())
-                                                    + Settlement.patience(context.state(), rollout)))
+                                                    + patience(context.state(), rollout)))
                                     : without(context, rollout, silent);
-            case ROLLED_BACK -> Settlement.moved(rollout, Rollout.State.ESCALATED,
-                    new Cause.RecoveryUnreported(who).and(rollout.cause()));
-            default -> Settlement.moved(rollout, Rollout.State.ESCALATED,
-                    new Cause.RollbackUnconfirmed(who, rollout.version()).and(rollout.cause()));
+            case ROLLING_BACK -> Recoveries.escalated(rollout,
+                    new Cause.RollbackUnconfirmed(late(context.state(), rollout, silent), rollout.version()));
+            default -> {
+                List<Region> unconfirmed = unconfirmed(context.state(), rollout);
+                yield Recoveries.escalated(rollout, unconfirmed.isEmpty()
+                        ? new Cause.RecoveryUnreported(late(context.state(), rollout, silent))
+                        : new Cause.RollbackUnconfirmed(late(context.state(), rollout, unconfirmed),
+                                rollout.version()));
+            }
         };
     }
 
@@ -58,7 +79,8 @@ public final class ReportDeadlines {
                 .filter(p -> silent.contains(p.region())).toList();
         List<Region> again = silent.stream().filter(region -> gone.stream().noneMatch(p -> p.region().equals(region)))
                 .filter(region -> !RollbackTarget.keeps(context.state(), rollout.model(), region, rollout.version()))
-                .filter(region -> !Rollouts.hasFromEarlier(context.state(), rollout, region))
+                .filter(region -> Rollouts.part(context.state(), rollout, region)
+                        .filter(p -> !p.unjudged(rollout.version())).isPresent())
                 .filter(region -> context.state().get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
                         .filter(p -> !p.compares() && Targets.switched(context.state(), rollout, p)).isEmpty())
                 .toList();
@@ -70,7 +92,7 @@ public final class ReportDeadlines {
         List<RegionRollout> promoted = Rollouts.parts(context.state(), rollout).stream()
                 .filter(RegionRollout::full).toList();
         Withdrawals.withdraw(story, new Withdrawal(rollout, Rollouts.regions(context.state(), rollout,
-                p -> p.full() && again.contains(p.region()) && !p.unjudged(rollout.version()))::contains, cause));
+                p -> p.full() && again.contains(p.region()))::contains, cause));
         boolean served = promoted.stream().anyMatch(p -> !silent.contains(p.region()));
         List<RegionRollout> left = Rollouts.parts(story.state(), rollout);
         if (Settlement.back(left).size() < left.size() && !Settlement.monitored(left)) {
@@ -78,5 +100,104 @@ public final class ReportDeadlines {
                     cause));
         }
         return story.events();
+    }
+
+    private static List<Cause.LateRegion> late(RegistryState state, Rollout rollout, List<Region> regions) {
+        return regions.stream().map(region -> new Cause.LateRegion(region,
+                Targets.of(state, rollout.model(), region).flatMap(ServingTarget::fault))).toList();
+    }
+
+    /** The regions whose reports are all that the rollout waits for. */
+    public static List<Region> silent(RegistryState state, Rollout rollout) {
+        List<RegionRollout> parts = Rollouts.parts(state, rollout);
+        return switch (rollout.state()) {
+            case RUNNING, MONITORING -> parts.stream().anyMatch(RegionRollout::open)
+                    || Rollouts.voting(state, rollout) ? List.of() : awaited(state, rollout, parts);
+            case ROLLING_BACK -> Targets.unconfirmed(state, rollout);
+            case ROLLED_BACK, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ABORTED -> Stream
+                    .concat(parts.stream().filter(RegionRollout::watching).map(RegionRollout::region),
+                            unconfirmed(state, rollout).stream())
+                    .distinct().toList();
+            case AWAITING_APPROVAL, PAUSED, ESCALATED -> List.of();
+        };
+    }
+
+    /** The regions that may still serve the rollout's version, though it did harm or people rolled it back there. */
+    private static List<Region> unconfirmed(RegistryState state, Rollout rollout) {
+        return state.all(Table.TARGETS, rollout.model() + "/").stream()
+                .filter(target -> !target.confirmed() && Targets.lingering(state, target).contains(rollout.version()))
+                .map(ServingTarget::region)
+                .filter(region -> Standings.quarantined(state, rollout.model(), rollout.version())
+                        || Rollouts.part(state, rollout, region).filter(RegionRollout::watching).isPresent()
+                        || lastRolledBack(state, rollout.model(), region).equals(Optional.of(rollout.version())))
+                .toList();
+    }
+
+    private static Optional<VersionId> lastRolledBack(RegistryState state, ModelName model, Region region) {
+        return state.get(Table.LAST_ROLLBACKS, Table.key(model, region)).map(LastRollback::version);
+    }
+
+    /** The rollouts that may wait for the region to confirm its target. */
+    static Stream<RolloutId> awaiting(RegistryState state, ModelName model, Region region) {
+        return Stream.concat(state.get(Table.LATEST_ROLLOUTS, model.value()).map(ActiveRollout::rollout).stream(),
+                lastRolledBack(state, model, region).flatMap(version -> Rollouts.brought(state, model, version, region))
+                        .stream());
+    }
+
+    /** The region has reported. A rollout that has ended does not move for that, so its deadline ends here, and time may stand still again. */
+    public static void heard(Draft draft, ModelName model, Region region) {
+        awaiting(draft, model, region).toList().forEach(id -> heard(draft, id));
+    }
+
+    public static void heard(Draft draft, RolloutId id) {
+        Deadlines.of(draft, Deadline.Kind.CONFIRMATION, id.value()).flatMap(_ -> draft.get(Table.ROLLOUTS, id.value()))
+                .filter(rollout -> rollout.ended(draft) && silent(draft, rollout).isEmpty())
+                .ifPresent(_ -> Deadlines.end(draft, Deadline.Kind.CONFIRMATION, id.value()));
+    }
+
+    /** Whose reports a rollout needs now: while some regions compare the version, those alone, later all. */
+    static List<Region> awaited(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
+        List<Region> comparing = parts.stream().filter(RegionRollout::monitoring)
+                .map(RegionRollout::region).toList();
+        return Targets.unconfirmed(state, rollout).stream().filter(r -> comparing.isEmpty() || comparing.contains(r))
+                .filter(r -> Presence.present(state, r) && !Rollouts.waived(state, rollout.id(), r)).toList();
+    }
+
+    /** The deadline for reports; a region that has just been told something new, or was told it during a vote, gets all of the time. */
+    static Optional<Event> awaits(RegistryState state, RolloutId id, List<Event> events) {
+        long now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
+        return state.get(Table.ROLLOUTS, id.value()).filter(r -> !silent(state, r).isEmpty())
+                .filter(r -> Deadlines.of(state, Deadline.Kind.CONFIRMATION, id.value()).isEmpty()
+                        || settled(events, r)
+                        || silent(state, r).stream().anyMatch(region -> told(events, r, region)))
+                .map(r -> new Event.ReportsAwaited(id, now + patience(state, r) + window(state, r)));
+    }
+
+    private static long patience(RegistryState state, Rollout rollout) {
+        return Math.max(Policies.global(state, rollout.policySet()).regionLostAfterMillis(),
+                Silence.SHORTEST_MILLIS);
+    }
+
+    private static boolean settled(List<Event> events, Rollout rollout) {
+        return events.stream().anyMatch(event -> event instanceof Event.RollbackVoteSettled e
+                && rollout.rollbackVote().equals(Optional.of(e.rollbackVote())));
+    }
+
+    private static boolean told(List<Event> events, Rollout rollout, Region region) {
+        return events.stream().anyMatch(event -> event instanceof Event.TargetChanged e
+                && e.model().equals(rollout.model()) && e.region().equals(region));
+    }
+
+    /** What regions need beside the time for a report: to let a version leave in steps, and to see whether users recover. */
+    private static long window(RegistryState state, Rollout rollout) {
+        boolean over = rollout.state().ended() || rollout.state() == Rollout.State.ROLLED_BACK;
+        return Rollouts.parts(state, rollout).stream().filter(RegionRollout::left).mapToLong(part -> {
+            RegionPolicy policy = ModelPolicies.of(state, rollout, part);
+            long steps = Rollouts.leaving(state, rollout.model(), part)
+                    ? policy.rollback().minor().stream().filter(share -> share > 0).count()
+                    : 0;
+            return steps * policy.analysis().intervalMillis()
+                    + (over && part.watching() ? policy.rollback().recoveryWindowMillis() : 0);
+        }).max().orElse(0);
     }
 }

@@ -1,10 +1,7 @@
 package io.althing.registry.rules.rollback;
 
-import io.althing.registry.ActiveRollout;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Cause;
-import io.althing.registry.Clock;
-import io.althing.registry.Deadline;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -19,11 +16,7 @@ import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
-import io.althing.registry.rules.gate.Silence;
-import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Place;
-import io.althing.registry.rules.policy.Policies;
-import io.althing.registry.rules.standing.WellServed;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -103,7 +96,7 @@ public final class Settlement {
 
     private static Outcome settle(DecisionContext context, List<Event> events) {
         Set<RolloutId> concerned = new LinkedHashSet<>();
-        events.forEach(event -> concerned(context.state(), event).ifPresent(concerned::add));
+        events.forEach(event -> concerned(context.state(), event).forEach(concerned::add));
         if (events.stream().anyMatch(Event.RegionRemoved.class::isInstance)) {
             // a rollback may have waited for nothing but its confirmation
             context.state().all(Table.LATEST_ROLLOUTS, "").forEach(latest -> concerned.add(latest.rollout()));
@@ -121,47 +114,30 @@ public final class Settlement {
                 story.addAll(next);
                 next = next(story.state(), id);
             }
-            context.state().get(Table.ROLLOUTS, id.value()).filter(r -> r.state().analysed())
-                    .flatMap(r -> story.state().get(Table.ROLLOUTS, id.value()))
-                    .ifPresent(r -> unanswered(story, r));
+            context.state().get(Table.ROLLOUTS, id.value()).filter(before -> before.state().analysed())
+                    .flatMap(_ -> story.state().get(Table.ROLLOUTS, id.value()))
+                    .filter(after -> !after.state().analysed())
+                    .ifPresent(ended -> Verdicts.atEnd(story, context.actor(), ended));
             Recoveries.withoutVerdict(context.state(), story.state(), id).ifPresent(story::add);
-            awaits(story.state(), id, events).ifPresent(story::add);
+            ReportDeadlines.awaits(story.state(), id, events).ifPresent(story::add);
         }
         return story.accepted();
     }
 
-    /**
-     * A failed analysis stands if the last region leaves its rollout before a vote or a person has decided about the version. A rollback in some regions
-     * decides nothing for others that serve it.
-     */
-    private static void unanswered(PendingEvents story, Rollout rollout) {
-        boolean left = !rollout.state().analysed() && rollout.state() != Rollout.State.ABORTED
-                && Rollouts.parts(story.state(), rollout).stream().noneMatch(RegionRollout::serves);
-        boolean decided = story.events().stream().anyMatch(
-                event -> (event instanceof Event.ModelRolledBack e && e.version().equals(rollout.version())
-                        && !Targets.named(story.state(), rollout))
-                        || (event instanceof Event.VersionQuarantined q && q.version().equals(rollout.version())));
-        Rollouts.undecidedVote(story.state(), rollout).filter(vote -> left && !decided)
-                .filter(_ -> !WellServed.onlySlower(story.state(), rollout))
-                .flatMap(vote -> Rollouts.failedIn(story.state(), rollout))
-                .map(region -> new Cause.UndecidedHarm(region, rollout.id()))
-                .ifPresent(cause -> Withdrawals.quarantine(story, rollout.model(), rollout.version(), cause));
-    }
-
-    private static Optional<RolloutId> concerned(RegistryState state, Event event) {
+    private static Stream<RolloutId> concerned(RegistryState state, Event event) {
         return switch (event) {
-            case Event.RegionAdvanced e -> Optional.of(e.rollout());
-            case Event.RegionRolledBack e -> Optional.of(e.rollout());
-            case Event.RegionExcused e -> Optional.of(e.rollout());
-            case Event.RegionRecovery e -> Optional.of(e.rollout());
-            case Event.RolloutMoved e -> Optional.of(e.rollout());
+            case Event.RegionAdvanced e -> Stream.of(e.rollout());
+            case Event.RegionRolledBack e -> Stream.of(e.rollout());
+            case Event.RegionExcused e -> Stream.of(e.rollout());
+            case Event.RegionRecovery e -> Stream.of(e.rollout());
+            case Event.RolloutMoved e -> Stream.of(e.rollout());
             case Event.RollbackVoteSettled e ->
-                state.get(Table.ROLLBACK_VOTES, e.rollbackVote().value()).map(RollbackVote::rollout);
-            case Event.ActualReported e ->
-                state.get(Table.LATEST_ROLLOUTS, e.model().value()).map(ActiveRollout::rollout);
-            case Event.TargetChanged e ->
-                state.get(Table.LATEST_ROLLOUTS, e.model().value()).map(ActiveRollout::rollout);
-            default -> Optional.empty();
+                state.get(Table.ROLLBACK_VOTES, e.rollbackVote().value()).map(RollbackVote::rollout).stream();
+            case Event.ActualReported e -> ReportDeadlines.awaiting(state, e.model(), e.region());
+            case Event.TargetChanged e -> ReportDeadlines.awaiting(state, e.model(), e.region());
+            case Event.ModelRolledBack e -> e.regions().stream()
+                    .flatMap(region -> Rollouts.brought(state, e.model(), e.version(), region).stream());
+            default -> Stream.empty();
         };
     }
 
@@ -177,64 +153,11 @@ public final class Settlement {
             case ROLLING_BACK -> Targets.unconfirmed(state, rollout).isEmpty()
                     ? moved(rollout, Rollout.State.ROLLED_BACK, new Cause.RollbackConfirmed().and(rollout.cause()))
                     : List.of();
-            case ROLLED_BACK -> Recoveries.verdict(state, rollout, parts);
+            case ROLLED_BACK, SUCCEEDED, SUCCEEDED_PARTLY, ABORTED -> Recoveries.verdict(state, rollout, parts);
             case PAUSED -> back(parts).size() == parts.size() && !Rollouts.voting(state, rollout)
                     ? moved(rollout, Rollout.State.ROLLING_BACK, parts.getLast().cause())
                     : List.of();
-            case AWAITING_APPROVAL, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> List.of();
-        };
-    }
-
-    /** The deadline for reports; a region that has just been told something new, or was told it during a vote, gets all of the time. */
-    private static Optional<Event> awaits(RegistryState state, RolloutId id, List<Event> events) {
-        long now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
-        return state.get(Table.ROLLOUTS, id.value()).filter(r -> !silent(state, r).isEmpty())
-                .filter(r -> Deadlines.of(state, Deadline.Kind.CONFIRMATION, id.value()).isEmpty()
-                        || settled(events, r)
-                        || silent(state, r).stream().anyMatch(region -> told(events, r, region)))
-                .map(r -> new Event.ReportsAwaited(id, now + patience(state, r) + window(state, r)));
-    }
-
-    static long patience(RegistryState state, Rollout rollout) {
-        return Math.max(Policies.global(state, rollout.policySet()).regionLostAfterMillis(),
-                Silence.SHORTEST_MILLIS);
-    }
-
-    private static boolean settled(List<Event> events, Rollout rollout) {
-        return events.stream().anyMatch(event -> event instanceof Event.RollbackVoteSettled e
-                && rollout.rollbackVote().equals(Optional.of(e.rollbackVote())));
-    }
-
-    private static boolean told(List<Event> events, Rollout rollout, Region region) {
-        return events.stream().anyMatch(event -> event instanceof Event.TargetChanged e
-                && e.model().equals(rollout.model()) && e.region().equals(region));
-    }
-
-    /** What regions need beside the time for a report: to see whether users recover, or to let a version leave in steps. */
-    private static long window(RegistryState state, Rollout rollout) {
-        return rollout.state() != Rollout.State.ROLLED_BACK
-                ? Rollouts.parts(state, rollout).stream()
-                        .filter(p -> Rollouts.leaving(state, rollout.model(), p))
-                        .map(p -> ModelPolicies.of(state, rollout, p))
-                        .mapToLong(policy -> policy.analysis().intervalMillis()
-                                * policy.rollback().minor().stream().filter(share -> share > 0).count())
-                        .max().orElse(0)
-                : Rollouts.parts(state, rollout).stream()
-                        .filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING)
-                        .mapToLong(p -> ModelPolicies.of(state, rollout, p).rollback().recoveryWindowMillis()).max()
-                        .orElse(0);
-    }
-
-    /** The regions whose reports are all that the rollout waits for. */
-    public static List<Region> silent(RegistryState state, Rollout rollout) {
-        List<RegionRollout> parts = Rollouts.parts(state, rollout);
-        return switch (rollout.state()) {
-            case RUNNING, MONITORING -> parts.stream().anyMatch(RegionRollout::open)
-                    || Rollouts.voting(state, rollout) ? List.of() : awaited(state, rollout, parts);
-            case ROLLING_BACK -> Targets.unconfirmed(state, rollout);
-            case ROLLED_BACK -> parts.stream().filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING)
-                    .map(RegionRollout::region).toList();
-            case AWAITING_APPROVAL, PAUSED, SUCCEEDED, SUCCEEDED_PARTLY, RECOVERED, ESCALATED, ABORTED -> List.of();
+            case AWAITING_APPROVAL, RECOVERED, ESCALATED -> List.of();
         };
     }
 
@@ -254,7 +177,7 @@ public final class Settlement {
         if (back.size() == parts.size()) {
             return moved(rollout, Rollout.State.ROLLING_BACK, back.getLast().cause());
         }
-        if (!awaited(state, rollout, parts).isEmpty()) {
+        if (!ReportDeadlines.awaited(state, rollout, parts).isEmpty()) {
             return List.of();
         }
         if (monitored(parts)) {
@@ -265,23 +188,18 @@ public final class Settlement {
         List<Region> silent = Targets.unconfirmed(state, rollout).stream()
                 .filter(r -> back.stream().noneMatch(p -> p.region().equals(r))).toList();
         if (!silent.isEmpty()) {
-            return Stream.concat(moved(rollout,
+            return moved(rollout,
                     silent.size() + back.size() < parts.size()
                             ? Rollout.State.SUCCEEDED_PARTLY
                             : Rollout.State.ESCALATED,
-                    new Cause.FellSilent(silent).and(back.stream().map(RegionRollout::cause).toList()))
-                    .stream(), clearedWherePresent(state, rollout, silent)).toList();
+                    new Cause.FellSilent(silent).and(back.stream().map(RegionRollout::cause).toList()));
         }
         if (!back.isEmpty()) {
-            Cause cause = partly(state, rollout, back);
-            return Stream.concat(moved(rollout, Rollout.State.SUCCEEDED_PARTLY, cause).stream(),
-                    clearedWherePresent(state, rollout, List.of())).toList();
+            return moved(rollout, Rollout.State.SUCCEEDED_PARTLY, partly(state, rollout, back));
         }
         List<Region> held = Presence.all(state).stream()
                 .filter(r -> !rollout.scope().contains(r) && !Presence.takesPart(state, r)).toList();
-        var cause = new Cause.Confirmed(rollout.version(), held);
-        return Stream.concat(moved(rollout, Rollout.State.SUCCEEDED, cause).stream(), cleared(state, rollout, cause))
-                .toList();
+        return moved(rollout, Rollout.State.SUCCEEDED, new Cause.Confirmed(rollout.version(), held));
     }
 
     /** Why a rollout succeeded partly. A region that left it may serve its version, as a rollback target or from an earlier rollout. */
@@ -293,31 +211,12 @@ public final class Settlement {
                 left.stream().filter(serves).toList());
     }
 
-    /** A version that failed once and now serves everywhere may be gone back to again. */
-    public static Stream<Event> cleared(RegistryState state, Rollout rollout, Cause cause) {
-        boolean everywhere = state.all(Table.REGIONS, "").stream().allMatch(
-                r -> r.absent() || rollout.scope().contains(r.region())
-                        || state.get(Table.TARGETS, Table.key(rollout.model(), r.region()))
-                                .filter(t -> t.alone().serving(rollout.version())).isPresent());
-        return state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
-                .filter(v -> everywhere && v.quarantineCause().isPresent()).stream()
-                .map(v -> new Event.VersionCleared(rollout.model(), rollout.version(), cause));
-    }
-
     public static List<RegionRollout> back(List<RegionRollout> parts) {
         return parts.stream().filter(RegionRollout::left).toList();
     }
 
     static boolean monitored(List<RegionRollout> parts) {
         return parts.stream().anyMatch(RegionRollout::monitoring);
-    }
-
-    /** Whose reports a rollout needs now: while some regions compare the version, those alone, later all. */
-    private static List<Region> awaited(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        List<Region> comparing = parts.stream().filter(RegionRollout::monitoring)
-                .map(RegionRollout::region).toList();
-        return Targets.unconfirmed(state, rollout).stream().filter(r -> comparing.isEmpty() || comparing.contains(r))
-                .filter(r -> Presence.present(state, r) && !Rollouts.waived(state, rollout.id(), r)).toList();
     }
 
     static Optional<Event> closeRollbackVote(RegistryState state, Rollout rollout, Cause cause) {
@@ -335,30 +234,9 @@ public final class Settlement {
         return events.stream().filter(Event.RegionAbsent.class::isInstance).map(Event.RegionAbsent.class::cast)
                 .flatMap(absent -> before.all(Table.LATEST_ROLLOUTS, "").stream()
                         .flatMap(latest -> before.get(Table.ROLLOUTS, latest.rollout().value()).stream())
-                        .filter(r -> r.state().analysed() && silent(before, r).contains(absent.region())))
+                        .filter(r -> r.state().analysed()
+                                && ReportDeadlines.silent(before, r).contains(absent.region())))
                 .map(Rollout::id).limit(Deadlines.AT_ONCE).toList();
     }
 
-    /**
-     * Ends the version's quarantine if the regions that did not finish its rollout serve it all the same, or are absent and found no harm.
-     *
-     * @param silent regions that have not confirmed the version
-     */
-    public static Stream<Event> clearedWherePresent(RegistryState state, Rollout rollout, List<Region> silent) {
-        boolean served = Rollouts.parts(state, rollout).stream().filter(p -> !p.full() || silent.contains(p.region()))
-                .allMatch(p -> servesOn(state, rollout, p)
-                        || (!Presence.present(state, p.region()) && !Rollouts.harmed(state, p)));
-        return served
-                ? cleared(state, rollout,
-                        new Cause.ServedWherePresent(rollout.version()))
-                : Stream.empty();
-    }
-
-    /** Whether the region left the rollout by a hold or an absence, and serves its version by an earlier one. */
-    private static boolean servesOn(RegistryState state, Rollout rollout, RegionRollout part) {
-        return Rollouts.excused(state, part)
-                && part.had(rollout.version())
-                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
-                        .filter(t -> t.serving(rollout.version())).isPresent();
-    }
 }

@@ -4,6 +4,7 @@ import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
+import io.althing.registry.Segment;
 import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
@@ -79,8 +80,8 @@ public final class StandingEvolution {
                 Standings.withdraw(draft, e.model(), e.version(), e.regions());
                 Leftovers.stopped(draft, e.model(), e.version(), e.kept().orElseGet(List::of));
             }
-            // the earlier versions too: the next one may have other inputs, and its abort must not bring one of them back
-            case Event.ServingStopped e ->
+            // a stopped segment does not follow its main model's rollbacks, and its users have that model to return to
+            case Event.ServingStopped e when Segment.heldBy(draft, e.model()).isPresent() ->
                 e.regions().forEach(region -> draft.all(Table.SERVED, Table.key(e.model(), region) + "/")
                         .forEach(served -> Standings.withdraw(draft, e.model(), served.version(), List.of(region))));
             default -> {

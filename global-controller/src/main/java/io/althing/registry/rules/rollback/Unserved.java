@@ -28,8 +28,7 @@ final class Unserved {
 
     /** The regions asked for that would return to the version; without any, those that had it {@link #formerly}. */
     static Stream<Region> regions(RegistryState state, Command.RollbackModel command, VersionId version) {
-        List<Region> returning = Targets
-                .in(Targets.served(state, command.model()), command.regions()).stream()
+        List<Region> returning = Targets.in(state.all(Table.TARGETS, command.model() + "/"), command.regions()).stream()
                 .filter(t -> !t.names(version)
                         && Standings.served(state, t).stream().anyMatch(s -> s.version().equals(version)))
                 .map(ServingTarget::region).toList();

@@ -91,7 +91,8 @@ public final class Withdrawals {
     }
 
     private static Move move(RegistryState state, ServingTarget target, Withdrawal withdrawal) {
-        Optional<VersionId> goal = withdrawal.to().or(() -> RollbackTarget.of(state, target, withdrawal.version()));
+        Optional<VersionId> goal = withdrawal.to().or(() -> RollbackTarget.of(state, target, withdrawal.version())
+                .filter(_ -> withdrawal.terms().watch() || !servedNothing(state, target, withdrawal)));
         return onward(state, target).filter(place -> goesOnward(state, target, place, withdrawal, goal))
                 .<Move>map(place -> new Move.Onward(target.region(), place))
                 .orElseGet(() -> goal.isPresent()
@@ -99,12 +100,21 @@ public final class Withdrawals {
                         : withoutTarget(state, target, withdrawal));
     }
 
+    /** Whether the version's rollout found the region without a version. Only harm is a reason to bring back one from before that. */
+    private static boolean servedNothing(RegistryState state, ServingTarget target, Withdrawal withdrawal) {
+        return ownPart(state, target, withdrawal).filter(part -> part.serves() && part.previous().isEmpty())
+                .isPresent();
+    }
+
+    private static Optional<RegionRollout> ownPart(RegistryState state, ServingTarget target, Withdrawal withdrawal) {
+        return Rollouts.running(state, target.model()).filter(rollout -> rollout.version().equals(withdrawal.version()))
+                .flatMap(rollout -> Rollouts.part(state, rollout, target.region()));
+    }
+
     private static Move withoutTarget(RegistryState state, ServingTarget target, Withdrawal withdrawal) {
         Region region = target.region();
         Terms terms = withdrawal.terms();
-        Optional<RegionRollout> part = Rollouts.running(state, target.model())
-                .filter(rollout -> rollout.version().equals(withdrawal.version()))
-                .flatMap(rollout -> Rollouts.part(state, rollout, region))
+        Optional<RegionRollout> part = ownPart(state, target, withdrawal)
                 .filter(own -> own.serves() || (own.waiting() && terms.watch()));
         boolean bound = part.isPresent()
                 || (withdrawal.cause().main() instanceof Cause.LateHarm harm && harm.region().equals(region));

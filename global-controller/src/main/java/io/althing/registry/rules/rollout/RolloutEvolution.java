@@ -22,6 +22,7 @@ import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.rollback.Probations;
+import io.althing.registry.rules.rollback.ReportDeadlines;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
 import io.althing.registry.values.VersionId;
@@ -166,6 +167,7 @@ public final class RolloutEvolution {
         draft.update(Table.TARGETS, Table.key(e.model(), e.region()), t -> t.reported(e.actual()));
         Leftovers.confirmed(draft, e.model(), e.region());
         Probations.reported(draft, e, at);
+        ReportDeadlines.heard(draft, e.model(), e.region());
     }
 
     public static void back(Draft draft, Event.RegionRolledBack e, Applied at) {

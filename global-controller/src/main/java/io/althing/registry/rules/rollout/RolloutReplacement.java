@@ -137,11 +137,7 @@ public final class RolloutReplacement {
                 : List.of(ShortCauses.of(Settlement.partly(story.state(), former, left), LONGEST_CAUSE)));
         story.add(new Event.RolloutMoved(former.id(),
                 everywhere ? Rollout.State.SUCCEEDED : Rollout.State.SUCCEEDED_PARTLY, cause));
-        if (everywhere) {
-            story.addAll(Settlement.cleared(story.state(), former, cause).toList());
-        } else {
-            story.addAll(Settlement.clearedWherePresent(story.state(), former, List.of()).toList());
-        }
+
     }
 
     /** Nobody would see any more whether users recovered. */

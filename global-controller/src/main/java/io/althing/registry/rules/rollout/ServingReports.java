@@ -124,7 +124,8 @@ public final class ServingReports {
     private static boolean outage(RegistryState state, ServingTarget target, RegionRollout part, VersionId version) {
         boolean before = part.had(version) && target.lingering().isEmpty();
         return target.actual().filter(actual -> actual.answersWith(version)).isPresent()
-                && (before || RollbackTarget.keeps(state, target.model(), target.region(), version));
+                && (before || part.previous().isEmpty()
+                        || RollbackTarget.keeps(state, target.model(), target.region(), version));
     }
 
     public static Outcome recovery(DecisionContext context, Command.ReportRecovery command) {

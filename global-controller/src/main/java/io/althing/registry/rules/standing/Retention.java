@@ -62,7 +62,7 @@ public final class Retention {
         return permits(state, rule.get(), model, now).and(version -> !spared.contains(version.version()));
     }
 
-    /** A stop retires all versions as ways back, but a person may roll one out again. */
+    /** Also those that are withdrawn, as by a stop: a person may roll one out again. */
     private static Stream<VersionId> servedLast(RegistryState state, ServingTarget target) {
         return state.all(Table.SERVED, Table.key(target.model(), target.region()) + "/").stream()
                 .sorted(Comparator.comparingLong(Served::lastIndex).reversed()).map(Served::version)

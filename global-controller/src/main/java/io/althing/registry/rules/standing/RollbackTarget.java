@@ -7,6 +7,8 @@ import io.althing.registry.Served;
 import io.althing.registry.ServingTarget;
 import io.althing.registry.Standing;
 import io.althing.registry.Table;
+import io.althing.registry.artifact.InterfaceChange;
+import io.althing.registry.artifact.IoSchema;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
@@ -49,10 +51,20 @@ public final class RollbackTarget {
         Predicate<VersionId> wellBased = v -> Dependencies.base(state, model, v).map(standing).map(Standing::eligible)
                 .orElse(true);
         List<VersionId> served = Standings.served(state, target).stream().map(Served::version).toList();
+        Predicate<VersionId> fits = v -> shareCallers(state, model, v, condemned);
         return Stream.of(Dependencies.base(state, model, condemned).stream().filter(good),
                 served.stream().filter(good.and(wellBased)), served.stream().filter(good),
                 served.stream().filter(v -> standing.apply(v) == Standing.DOUBTED), beside.stream())
-                .flatMap(Function.identity());
+                .flatMap(Function.identity()).filter(fits);
+    }
+
+    /** Versions from before and after a stop may have other inputs and outputs. */
+    private static boolean shareCallers(RegistryState state, ModelName model, VersionId one, VersionId other) {
+        List<IoSchema> both = Stream.of(one, other)
+                .flatMap(v -> state.get(Table.VERSIONS, Table.key(model, v)).stream())
+                .map(ModelVersion::ioSchema).distinct().toList();
+        return both.size() < 2 || new InterfaceChange(both.getFirst(), both.getLast()).breaks().isEmpty()
+                || new InterfaceChange(both.getLast(), both.getFirst()).breaks().isEmpty();
     }
 
     /** Whether nearly all users have left the stable version for the condemned one, and the stable one is quarantined. */

@@ -95,4 +95,9 @@ public final class Standings {
     public static void withdraw(Draft draft, ModelName model, VersionId version, List<Region> regions) {
         regions.forEach(region -> draft.update(Table.SERVED, Table.key(model, region, version), Served::retire));
     }
+
+    /** For itself, not for a main model's files. */
+    public static boolean quarantined(RegistryState state, ModelName model, VersionId version) {
+        return state.get(Table.VERSIONS, Table.key(model, version)).flatMap(ModelVersion::quarantineCause).isPresent();
+    }
 }
