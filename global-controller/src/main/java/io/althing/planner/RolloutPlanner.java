@@ -15,6 +15,7 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.command.Proposal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.rules.Registry;
+import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.gate.Silence;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.Policies;
@@ -80,7 +81,7 @@ public final class RolloutPlanner {
                 Regions.departing(state).stream()).distinct()
                 .forEach(region -> draft.offer(new Plan.Due("give-up/" + region, new Command.GiveUpRegion(region))));
         for (ActiveRollout active : state.all(Table.ACTIVE_ROLLOUTS, "")) {
-            state.get(Table.ROLLOUTS, active.rollout().value()).ifPresent(draft::rollout);
+            Rollouts.of(state, active.rollout()).ifPresent(draft::rollout);
         }
         if (!Moves.pending(state).isEmpty()) {
             draft.offer(new Plan.Due("tidy", new CatalogCommand.TidyCatalog()));
@@ -130,7 +131,7 @@ public final class RolloutPlanner {
         }
 
         private void advance(Rollout rollout, Region region) {
-            long revision = state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
+            long revision = Rollouts.part(state, rollout, region)
                     .map(RegionRollout::revision).orElse(0L);
             StepGates.nextStep(state, rollout.id(), region)
                     .ifPresent(step -> offer(

@@ -74,6 +74,9 @@ final class Script {
             case "promote" -> regions.forEach(region -> town.promote(rollouts.getLast(), region));
             case "confirm" -> (regions.isEmpty() ? Town.REGIONS : regions).forEach(town::confirm);
             case "monitored" -> regions.forEach(region -> town.monitored(rollouts.getLast(), region));
+            case "pause" -> town.does(OPERATOR, new Command.PauseRollout(rollouts.getLast(), "lunch"));
+            case "resume" -> town.doesAt(OPERATOR, town.rollout(rollouts.getLast()).revision(),
+                    new Command.ResumeRollout(rollouts.getLast(), "go on"));
             case "wait" -> town.passes(Duration.parse("PT" + act.split(" ", 2)[1]).toMillis());
             case "fail" -> town.does(Town.agent(regions.getFirst()), Papers.failedAnalysis(town,
                     new RollbackVoteId(town.ulid()), rollouts.getLast(), regions.getFirst()));
@@ -89,8 +92,9 @@ final class Script {
             case "request-by-own" ->
                 town.does(limited(regions), new Command.RequestRollout(new RolloutId(town.ulid()), DIGITS,
                         version.orElseThrow(), regions, ""));
-            case "monitoring" -> town = Town.serving(p -> regions.contains(p.region())
-                    ? Papers.approvedBy(0, p).with(new RegionPolicy.Monitoring(200, 86_400_000))
+            case "monitoring", "monitoring-without-holdback" -> town = Town.serving(p -> regions.contains(p.region())
+                    ? Papers.approvedBy(0, p)
+                            .with(new RegionPolicy.Monitoring(act.contains("without") ? 0 : 200, 86_400_000))
                     : Papers.approvedBy(0, p), g -> g);
             case "abort" -> town.does(OPERATOR, new Command.AbortRollout(rollouts.getLast(), "doubts"));
             case "stop" -> town.does(OPERATOR, new Command.StopServing(DIGITS, regions, "a break"));

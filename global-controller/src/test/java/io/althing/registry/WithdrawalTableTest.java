@@ -55,11 +55,10 @@ class WithdrawalTableTest {
             RolloutId id = brought(town, phase, presence);
             withdraw(town, id, by);
             assertThat(town.target(Town.AP).words()).as("%s", presence).isEqualTo(serves);
-            assertThat(town.part(id, Town.AP).state()).as("%s", presence).isInstanceOfSatisfying(Part.Left.class,
-                    left -> {
-                        assertThat(left.cause().main()).isInstanceOf(cause);
-                        assertThat(left.recovery()).isEqualTo(recovery);
-                    });
+            RegionRollout part = town.part(id, Town.AP);
+            assertThat(part.left()).as("%s", presence).isTrue();
+            assertThat(part.cause().main()).as("%s", presence).isInstanceOf(cause);
+            assertThat(part.recovery()).as("%s", presence).isEqualTo(recovery);
             assertThat(Standings.of(town.state(), Town.DIGITS, Town.AP, Town.V2)).as("%s", presence)
                     .isEqualTo(standing);
         }

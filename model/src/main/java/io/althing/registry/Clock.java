@@ -13,4 +13,8 @@ public record Clock(Instant time, long agreedMillis) {
     public static Clock start() {
         return new Clock(Instant.EPOCH, 0);
     }
+
+    public static Clock of(RegistryState state) {
+        return state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start);
+    }
 }

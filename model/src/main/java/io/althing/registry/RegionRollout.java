@@ -11,7 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A rollout in one region, in the flat form that is stored and that the API and the agents read. Its {@link #state} has the same as a {@link Part}.
+ * A region's part in a rollout. Its {@link Phase} is its state: it goes from waiting through steps of a canary and a monitoring to promoted, and may skip
+ * those between. From any of them it may be rolled back, which is final.
  *
  * @param previous what the region serves to those who do not get the rollout's version, or served when it left the rollout
  * @param step index into the policy's steps of the active weight; -1 before the first
@@ -152,15 +153,4 @@ public record RegionRollout(RolloutId rollout, Region region, Phase phase, Optio
         return recovery == Recovery.WATCHING;
     }
 
-    /** Its state. */
-    public Part state() {
-        var now = new Part.Step(step, weightBasisPoints, stepSince, passed >= step, lifted >= step);
-        return switch (phase) {
-            case WAITING -> new Part.Waiting(validated);
-            case CANARY -> new Part.Canary(now);
-            case MONITORING -> new Part.Monitoring(now);
-            case PROMOTED -> new Part.Promoted(now);
-            case ROLLED_BACK -> new Part.Left(cause, gradual, recovery);
-        };
-    }
 }

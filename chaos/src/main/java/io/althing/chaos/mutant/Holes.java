@@ -6,14 +6,13 @@ import static io.althing.chaos.mutant.Mutants.planted;
 import static io.althing.chaos.mutant.Mutants.within;
 import static io.althing.chaos.mutant.Mutants.woven;
 
-import io.althing.registry.Part;
+import io.althing.registry.RegionRollout;
 import io.althing.registry.Table;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.region.Applied;
 import io.althing.registry.values.Actor;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import net.bytebuddy.dynamic.DynamicType;
 
@@ -56,7 +55,7 @@ final class Holes {
                                 planted("nothing", Object.class, Object.class))),
                 hole("opens-a-rollback-vote-twice", "the id of a rollback vote can be used again",
                         "rules.rollback.RollbackVoteDecisions",
-                        calls("open", method(Optional.class, "isPresent"), planted("absent", Optional.class))),
+                        woven("taken", Advices.Empty.class)),
                 hole("believes-every-report", "a region may say that it serves what it never was to serve",
                         "ServingTarget", woven("contradictedField", Advices.Empty.class)),
                 hole("lists-a-metric-thrice", "evidence may name a metric several times",
@@ -70,7 +69,7 @@ final class Holes {
                         woven("holding", Advices.Empty.class)),
                 hole("serves-the-untried", "a version gets traffic that failed on recorded requests, or never had any",
                         "rules.gate.StepGates",
-                        calls("beforeFirstStep", method(Part.Waiting.class, "validated"),
+                        calls("beforeFirstStep", method(RegionRollout.class, "validated"),
                                 planted("always", Object.class))),
                 hole("gets-ahead", "in lockstep no region waits for the others", "rules.gate.StepGates",
                         woven("lockstep", Advices.Empty.class)),

@@ -8,7 +8,6 @@ import io.althing.agent.journal.JournalAct;
 import io.althing.audit.CompactRange;
 import io.althing.chaos.stores.StoresDrill;
 import io.althing.registry.ModelVersion;
-import io.althing.registry.Part;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.StateDelta;
@@ -129,7 +128,7 @@ final class Mutants {
                 mutant("skips-pauses", "timed pauses are not waited for", RULES + "policy.Policies",
                         woven("pauseAfter", Advices.NoTime.class)),
                 mutant("needs-no-evidence", "a step is taken that was not passed", RULES + "gate.StepGates",
-                        calls("evidence", method(Part.Step.class, "passed"), planted("always", Object.class))),
+                        calls("evidence", method(RegionRollout.class, "stepPassed"), planted("always", Object.class))),
                 mutant("promotes-without-evidence", "100 % needs no evidence that harm is small",
                         RULES + "gate.StepGates",
                         calls("lacksProof", method(RegionRollout.class, "promotable"),

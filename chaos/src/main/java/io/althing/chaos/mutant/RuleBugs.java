@@ -76,7 +76,7 @@ final class RuleBugs {
                                 within("due", Optional.class.getName(), "isEmpty", planted("absent", Optional.class))
                                         .apply(builder))),
                 mutant("gives-up-what-leaves-in-steps", "a region is given up while it does what its policy says",
-                        "rollback.Settlement",
+                        "rollback.ReportDeadlines",
                         within("window", RULES + "core.Rollouts", "leaving",
                                 planted("notLeaving", RegistryState.class, Object.class, RegionRollout.class))),
                 mutant("overlooks-long-pauses", "an analysis may end before its pauses", "policy.PolicyFaults",

@@ -22,7 +22,8 @@ public interface Promise {
                 new VotesAreCounted(), new NobodyDecidesAlone(), new OthersApprove(), new NothingWaitsForNobody(),
                 new RolledBackServesNobody(), new NoStepWhileHalted(), new PoliciesNeedVotes(),
                 new TriedBeforeTraffic(), new WindowsHold(), new FreezesHold(), new LockstepHolds(),
-                new SomebodyIsAwaited(), new NeededVersionsStay(), new UrgencyIsGranted(), new QuarantineIsNamed());
+                new SomebodyIsAwaited(), new NeededVersionsStay(), new UrgencyIsGranted(), new QuarantineIsNamed(),
+                new MovesAsDrawn());
     }
 
     /** Those of {@link #always}, and those that need every command and tick of a log in which nobody tampers with commands. */

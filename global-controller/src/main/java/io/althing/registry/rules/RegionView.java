@@ -164,7 +164,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
                 .filter(e -> e.state() == PolicySet.State.CANDIDATE);
         SortedMap<ModelName, VersionId> back = back(state, targets);
         return new RegionView(region, state.get(Table.GENESIS, Table.ONLY).map(Genesis::clusterId).orElse(""), index,
-                state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis(), policies.active(), targets,
+                Clock.of(state).agreedMillis(), policies.active(), targets,
                 parts(state, region), rollbackVotes(state, region),
                 candidate, candidate.stream().flatMap(e -> e.files().values().stream())
                         .flatMap(digest -> state.get(Table.PINNED_POLICIES, digest.value()).stream()).toList(),
@@ -193,7 +193,7 @@ public record RegionView(Region region, String clusterId, long index, long agree
     }
 
     private static List<Part> parts(RegistryState state, Region region) {
-        Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
+        Instant now = Clock.of(state).time();
         return state.all(Table.LATEST_ROLLOUTS, "").stream()
                 .flatMap(latest -> Place.of(state, latest.rollout(), region).stream())
                 .map(place -> new Part(place.rollout(), place.part(), place.policy(),

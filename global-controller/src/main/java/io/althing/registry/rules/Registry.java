@@ -159,8 +159,7 @@ public final class Registry {
     }
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
-        Outcome ended = UrgentRollouts.after(context,
-                SegmentRollbacks.after(context, Settlement.settle(context, outcome)));
+        Outcome ended = SegmentRollbacks.after(context, Settlement.settle(context, outcome));
         return Alarms.after(context, Pointers.after(context, GovernedAlias.after(context, ended)));
     }
 

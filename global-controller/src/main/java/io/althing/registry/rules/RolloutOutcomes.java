@@ -11,7 +11,6 @@ import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.rollback.ReportDeadlines;
-import io.althing.registry.rules.rollback.Settlement;
 import io.althing.registry.values.Region;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +26,7 @@ public final class RolloutOutcomes {
             case AWAITING_APPROVAL -> pending(Kind.APPROVAL, List.of());
             case PAUSED -> pending(Kind.PERSON, List.of());
             case MONITORING -> {
-                if (!Settlement.back(parts).isEmpty()) {
+                if (parts.stream().anyMatch(RegionRollout::left)) {
                     yield ended(Result.FAILED);
                 }
                 yield voting ? pending(Kind.VOTE, List.of()) : monitoring(state, rollout, parts);

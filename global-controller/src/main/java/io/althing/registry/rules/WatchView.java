@@ -6,7 +6,6 @@ import io.althing.registry.ServingTarget;
 import io.althing.registry.Table;
 import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Policies;
@@ -51,7 +50,7 @@ public record WatchView(List<Alarm> alarms, List<Terms> terms) {
 
     static WatchView of(RegistryState state, Region region, List<ServingTarget> targets) {
         RegionPolicy file = Policies.region(state,
-                state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active(), region);
+                Policies.active(state), region);
         return new WatchView(
                 state.all(Table.ALARMS, "").stream().filter(alarm -> alarm.region().equals(region)).toList(),
                 targets.stream().map(ServingTarget::model)

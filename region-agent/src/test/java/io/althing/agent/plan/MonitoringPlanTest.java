@@ -6,7 +6,6 @@ import io.althing.agent.journal.Outbox;
 import io.althing.policy.PolicyFile;
 import io.althing.registry.CanaryShare;
 import io.althing.registry.Cause;
-import io.althing.registry.Part;
 import io.althing.registry.RegionEvidence;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;

@@ -144,28 +144,10 @@ final class RolloutCheck {
     }
 
     private void moved(RolloutAccount rollout, Event.RolloutMoved e) {
-        Rollout.State next = e.state();
-        Rollout.State before = rollout.state;
-        boolean allowed = switch (next) {
-            case AWAITING_APPROVAL -> false;
-            case RUNNING -> before == Rollout.State.PAUSED || before == Rollout.State.AWAITING_APPROVAL;
-            case PAUSED -> before.analysed();
-            // a failed probation takes a rollout up again
-            case MONITORING -> before == Rollout.State.RUNNING || before == Rollout.State.SUCCEEDED
-                    || before == Rollout.State.SUCCEEDED_PARTLY;
-            case SUCCEEDED, SUCCEEDED_PARTLY -> before.analysed();
-            case ROLLING_BACK ->
-                before.active() || before == Rollout.State.MONITORING || before == Rollout.State.ROLLING_BACK;
-            case ROLLED_BACK, RECOVERED -> before == Rollout.State.ROLLING_BACK || before == Rollout.State.ROLLED_BACK;
-            case ESCALATED -> before.analysed()
-                    ? rollout.parts.values().stream().anyMatch(RolloutAccount.Part::full)
-                    : before != Rollout.State.AWAITING_APPROVAL && before != Rollout.State.ESCALATED;
-            case ABORTED ->
-                before.active() || before == Rollout.State.MONITORING || before == Rollout.State.ROLLING_BACK;
-        };
-        breaches.unless(allowed, "rollouts-move-as-drawn",
-                "rollout " + rollout.request.rollout() + " went from " + before + " to " + next + ": " + e.why());
-        rollout.state = next;
+        breaches.unless(e.state() != Rollout.State.ESCALATED || !rollout.state.analysed()
+                || rollout.parts.values().stream().anyMatch(RolloutAccount.Part::full), "rollouts-move-as-drawn",
+                "rollout " + rollout.request.rollout() + " escalated before any region had its version: " + e.why());
+        rollout.state = e.state();
     }
 
     private void advanced(Happened happened, RolloutAccount rollout, Event.RegionAdvanced e) {

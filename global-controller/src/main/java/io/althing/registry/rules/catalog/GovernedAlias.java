@@ -11,6 +11,7 @@ import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Presence;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.AliasName;
 import io.althing.registry.values.ModelName;
@@ -78,7 +79,7 @@ public final class GovernedAlias {
 
     /** It stays while a region that takes part in rollouts has its version as the stable one. Then it takes that of most such regions. */
     private static Optional<Event> move(RegistryState state, ModelName model, AliasName alias) {
-        List<VersionId> stable = state.all(Table.TARGETS, model + "/").stream()
+        List<VersionId> stable = Targets.all(state, model).stream()
                 .filter(target -> Presence.present(state, target.region())
                         && Presence.takesPart(state, target.region()))
                 .flatMap(target -> target.stable().stream())

@@ -13,6 +13,7 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.standing.Standings;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.VersionId;
@@ -50,7 +51,7 @@ public final class Pointers {
     public static Optional<Alias> resolved(RegistryState state, Alias alias) {
         return !quarantined(state, alias.model(), alias.version())
                 ? Optional.of(alias)
-                : heir(state, state.all(Table.TARGETS, alias.model() + "/"))
+                : heir(state, Targets.all(state, alias.model()))
                         .map(heir -> new Alias(alias.model(), alias.name(), heir, alias.revision()));
     }
 
@@ -78,10 +79,14 @@ public final class Pointers {
         int room = MOST_MOVED;
         for (Event event : events) {
             if (event instanceof Event.VersionQuarantined(ModelName model, VersionId version, _)) {
-                List<ServingTarget> targets = story.state().all(Table.TARGETS, model + "/");
-                Optional<VersionId> heir = heir(story.state(), targets.stream().filter(target -> context.state()
-                        .get(Table.TARGETS, Table.key(model, target.region())).filter(before -> before.names(version))
-                        .isPresent()).toList()).or(() -> heir(story.state(), targets));
+                List<ServingTarget> targets = Targets.all(story.state(), model);
+                Optional<VersionId> heir = heir(story.state(),
+                        targets.stream()
+                                .filter(target -> Targets.of(context.state(), model, target.region())
+                                        .filter(before -> before.names(version))
+                                        .isPresent())
+                                .toList())
+                        .or(() -> heir(story.state(), targets));
                 List<Event> moves = aliases(story.state(), model, version, heir).limit(room).toList();
                 room -= moves.size();
                 story.addAll(moves);

@@ -22,6 +22,7 @@ import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.standing.Dependencies;
 import io.althing.registry.rules.standing.Retention;
 import io.althing.registry.values.Actor;
@@ -94,7 +95,7 @@ public final class Removals {
 
     /** Why the version cannot be deleted or renamed now. */
     private static Optional<Cause> use(RegistryState state, ModelName model, VersionId version) {
-        List<ServingTarget> targets = state.all(Table.TARGETS, model + "/");
+        List<ServingTarget> targets = Targets.all(state, model);
         List<Region> serving = targets.stream().filter(t -> held(state, t).anyMatch(version::equals))
                 .map(ServingTarget::region).toList();
         if (!serving.isEmpty()) {
@@ -128,7 +129,7 @@ public final class Removals {
     private static Stream<Rollout> open(RegistryState state, ModelName model) {
         return Stream.of(Table.ACTIVE_ROLLOUTS, Table.LATEST_ROLLOUTS)
                 .flatMap(table -> state.get(table, model.value()).stream())
-                .flatMap(named -> state.get(Table.ROLLOUTS, named.rollout().value()).stream())
+                .flatMap(named -> Rollouts.of(state, named.rollout()).stream())
                 .filter(rollout -> !rollout.ended(state));
     }
 
@@ -172,7 +173,7 @@ public final class Removals {
     }
 
     static Optional<Cause> service(RegistryState state, ModelName model) {
-        List<ServingTarget> targets = state.all(Table.TARGETS, model + "/").stream()
+        List<ServingTarget> targets = Targets.all(state, model).stream()
                 .filter(target -> held(state, target).findAny().isPresent()).toList();
         List<Region> regions = targets.stream().map(ServingTarget::region).toList();
         if (targets.stream().anyMatch(target -> target.stable().isPresent() || target.canary().isPresent())) {

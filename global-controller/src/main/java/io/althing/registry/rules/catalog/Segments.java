@@ -20,6 +20,7 @@ import io.althing.registry.region.Applied;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.Draft;
 import io.althing.registry.rules.core.PendingEvents;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.rollback.StopServing;
 import io.althing.registry.rules.standing.Standings;
 import io.althing.registry.values.ModelName;
@@ -127,7 +128,7 @@ public final class Segments {
     }
 
     private static Optional<Outcome> unfitIn(RegistryState state, ModelVersion version, ModelName main, Region region) {
-        Optional<ServingTarget> target = state.get(Table.TARGETS, Table.key(main, region));
+        Optional<ServingTarget> target = Targets.of(state, main, region);
         Optional<ModelVersion> stable = target.flatMap(ServingTarget::stable)
                 .flatMap(id -> state.get(Table.VERSIONS, Table.key(main, id)));
         if (stable.isEmpty()) {

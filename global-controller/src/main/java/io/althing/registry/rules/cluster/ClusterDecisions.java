@@ -11,6 +11,7 @@ import io.althing.registry.region.Genesis;
 import io.althing.registry.rules.core.Deadlines;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.rollback.Settlement;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -70,7 +71,7 @@ public final class ClusterDecisions {
 
     private static Outcome renew(DecisionContext context, Command.RenewTargets command) {
         var story = new PendingEvents(context);
-        Settlement.targets(story, command.model(), context.state().all(Table.TARGETS, command.model() + "/").stream()
+        Settlement.targets(story, command.model(), Targets.all(context.state(), command.model()).stream()
                 .collect(Collectors.toMap(ServingTarget::region, ServingTarget::stable)),
                 new Cause.Text(command.reason()));
         return story.events().isEmpty() ? DecisionContext.noSuch("served model", command.model()) : story.accepted();

@@ -5,17 +5,16 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Table;
 import io.althing.registry.TagText;
 import io.althing.registry.command.CatalogCommand;
 import io.althing.registry.command.Command;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.core.Advice;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.ApprovalCount;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Policies;
@@ -46,10 +45,10 @@ record Reach(List<Region> regions, Cause why) {
                             Stream.concat(one.regions().stream(), other.regions().stream()).distinct().toList(),
                             Advice.clauses(one.why(), other.why())));
             case Command.RequestRollout c -> approved(state, c) ? Optional.empty() : ended(state, c.model());
-            case Command.ApproveRollout c when c.meaning() == Command.ApprovalMeaning.APPROVE -> state
-                    .get(Table.ROLLOUTS, c.rollout().value()).flatMap(rollout -> ended(state, rollout.model()));
-            case Command.CallRollbackVote c -> state
-                    .get(Table.ROLLOUTS, c.rollout().value()).flatMap(rollout -> votedDown(state, rollout));
+            case Command.ApproveRollout c when c.meaning() == Command.ApprovalMeaning.APPROVE ->
+                Rollouts.of(state, c.rollout()).flatMap(rollout -> ended(state, rollout.model()));
+            case Command.CallRollbackVote c ->
+                Rollouts.of(state, c.rollout()).flatMap(rollout -> votedDown(state, rollout));
             default -> Optional.empty();
         };
     }
@@ -61,7 +60,7 @@ record Reach(List<Region> regions, Cause why) {
             return Optional.empty();
         }
         VersionId version = rollout.version();
-        Stream<Region> having = state.all(Table.TARGETS, rollout.model() + "/").stream()
+        Stream<Region> having = Targets.all(state, rollout.model()).stream()
                 .filter(target -> target.names(version)
                         || RollbackTarget.besideCanary(state, target).equals(Optional.of(version)))
                 .map(ServingTarget::region);
@@ -77,7 +76,7 @@ record Reach(List<Region> regions, Cause why) {
     /** Regions choose a model's policy by its tags. */
     private static Optional<Reach> tagged(RegistryState state, String key) {
         List<Region> choosing = Presence.all(state).stream()
-                .filter(region -> chooses(Policies.region(state, active(state), region), key)).toList();
+                .filter(region -> chooses(Policies.region(state, Policies.active(state), region), key)).toList();
         return Optional.of(new Reach(choosing, Cause.Refused.of(RolloutRefusal.TAG_REACHES, key, choosing)));
     }
 
@@ -89,17 +88,13 @@ record Reach(List<Region> regions, Cause why) {
     /** Whether others must approve the rollout before it ends anything. */
     private static boolean approved(RegistryState state, Command.RequestRollout command) {
         return ApprovalCount.needed(command.regions().stream()
-                .map(region -> ModelPolicies.of(state, active(state), region, command.model()).gates()).toList()) > 0;
-    }
-
-    private static long active(RegistryState state) {
-        return state.get(Table.POLICY_STATE, Table.ONLY).map(PolicyState::active).orElse(0L);
+                .map(region -> ModelPolicies.of(state, Policies.active(state), region, command.model()).gates())
+                .toList()) > 0;
     }
 
     /** A rollout that starts ends what regions still compare or watch of the one before. */
     private static Optional<Reach> ended(RegistryState state, ModelName model) {
-        return state.get(Table.LATEST_ROLLOUTS, model.value())
-                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()))
+        return Rollouts.latest(state, model)
                 .map(former -> {
                     List<Region> regions = RolloutReplacement.watched(state, former);
                     Cause ends = former.state().ended()

@@ -130,7 +130,7 @@ public final class TokenDecisions {
         }
         Optional<ModelName> model = switch (command) {
             case CommandScope.OnModel on -> Optional.of(on.model());
-            case CommandScope.OnRollout on -> state.get(Table.ROLLOUTS, on.rollout().value()).map(Rollout::model);
+            case CommandScope.OnRollout on -> Rollouts.of(state, on.rollout()).map(Rollout::model);
             default -> Optional.empty();
         };
         return model.flatMap(own -> Segment.heldBy(state, own)).filter(segment -> !limits.include(segment.model()))
@@ -144,7 +144,7 @@ public final class TokenDecisions {
             return Optional.of(Cause.Refused.of(AccessRefusal.FREEZE_WITHIN_LIMITS));
         }
         if (command instanceof CommandScope.OnRollout on) {
-            return state.get(Table.ROLLOUTS, on.rollout().value()).filter(rollout -> limits.include(rollout.model()))
+            return Rollouts.of(state, on.rollout()).filter(rollout -> limits.include(rollout.model()))
                     .map(rollout -> Cause.Refused.of(AccessRefusal.ROLLOUT_INCLUDES, rollout.id(),
                             rollout.scope().stream().filter(region -> !limits.regions().contains(region)).toList(),
                             leave(state, limits, rollout).filter(_ -> stops(command))));
@@ -192,7 +192,7 @@ public final class TokenDecisions {
             case CommandScope.OnModel on -> limits.include(on.model())
                     && limits.include(command instanceof CommandScope.InRegions in ? in.regions() : List.of());
             case CommandScope.OnRollout on -> {
-                Optional<Rollout> rollout = state.get(Table.ROLLOUTS, on.rollout().value());
+                Optional<Rollout> rollout = Rollouts.of(state, on.rollout());
                 yield rollout.isEmpty() || (limits.include(rollout.get().model())
                         && limits.include(rollout.get().scope()));
             }

@@ -93,7 +93,7 @@ public record DecisionContext(RegistryState state, Proposal proposal, Applied at
     }
 
     public long agreed() {
-        return state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
+        return Clock.of(state).agreedMillis();
     }
 
     String cluster() {

@@ -61,7 +61,7 @@ public final class Leftovers {
     /** The version was stopped in the regions; those whose stable version it is keep it until their target changes. */
     public static void stopped(Draft draft, ModelName model, VersionId version, List<Region> regions) {
         regions.stream()
-                .filter(region -> draft.get(Table.TARGETS, Table.key(model, region))
+                .filter(region -> Targets.of(draft, model, region)
                         .filter(t -> t.stable().equals(Optional.of(version))).isPresent())
                 .forEach(region -> change(draft, model, region, was -> was.withKept(Optional.of(version))));
     }

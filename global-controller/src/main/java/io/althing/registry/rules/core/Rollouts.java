@@ -29,7 +29,7 @@ public final class Rollouts {
     /** Whether the version leaves the region in steps and still has some of its users. */
     public static boolean leaving(RegistryState state, ModelName model, RegionRollout part) {
         return part.left() && part.gradual()
-                && state.get(Table.TARGETS, Table.key(model, part.region())).filter(t -> !t.confirmed()).isPresent();
+                && Targets.of(state, model, part.region()).filter(t -> !t.confirmed()).isPresent();
     }
 
     public static List<RegionRollout> parts(RegistryState state, Rollout rollout) {
@@ -38,7 +38,7 @@ public final class Rollouts {
 
     /** Whether the version, if the region serves it, did not come by this rollout. */
     public static boolean hasFromEarlier(RegistryState state, Rollout rollout, Region region) {
-        return state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
+        return part(state, rollout, region)
                 .filter(p -> !p.had(rollout.version())).isEmpty();
     }
 
@@ -50,7 +50,7 @@ public final class Rollouts {
     /** The model's newest rollout, whatever became of it. */
     public static Optional<Rollout> latest(RegistryState state, ModelName model) {
         return state.get(Table.LATEST_ROLLOUTS, model.value())
-                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()));
+                .flatMap(latest -> of(state, latest.rollout()));
     }
 
     /** Whether the rollout is not the model's latest one yet, because it waited for approvals beside that. */
@@ -62,7 +62,7 @@ public final class Rollouts {
     /** The model's rollout that waits for approvals beside the latest one. */
     public static Optional<Rollout> beside(RegistryState state, ModelName model) {
         return state.get(Table.ACTIVE_ROLLOUTS, model.value())
-                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()))
+                .flatMap(active -> of(state, active.rollout()))
                 .filter(rollout -> isBeside(state, rollout));
     }
 
@@ -80,7 +80,7 @@ public final class Rollouts {
     /** The version's rollout that waits for approvals, beside another or not. */
     public static Optional<Rollout> awaiting(RegistryState state, ModelName model, VersionId version) {
         return state.get(Table.ACTIVE_ROLLOUTS, model.value())
-                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()))
+                .flatMap(active -> of(state, active.rollout()))
                 .filter(r -> r.version().equals(version) && r.state() == Rollout.State.AWAITING_APPROVAL);
     }
 
@@ -132,7 +132,7 @@ public final class Rollouts {
     }
 
     public static Outcome withRollout(DecisionContext context, RolloutId id, Function<Rollout, Outcome> then) {
-        return context.state().get(Table.ROLLOUTS, id.value()).map(then)
+        return of(context.state(), id).map(then)
                 .orElseGet(() -> DecisionContext.noSuch("rollout", id));
     }
 
@@ -180,5 +180,14 @@ public final class Rollouts {
     public static Optional<RolloutId> brought(RegistryState state, ModelName model, VersionId version, Region region) {
         return latest(state, model).filter(rollout -> rollout.version().equals(version)).map(Rollout::id)
                 .or(() -> state.get(Table.SERVED, Table.key(model, region, version)).flatMap(Served::broughtBy));
+    }
+
+    public static Optional<Rollout> of(RegistryState state, RolloutId id) {
+        return state.get(Table.ROLLOUTS, id.value());
+    }
+
+    /** The parts of the regions that have left the rollout. */
+    public static List<RegionRollout> left(RegistryState state, Rollout rollout) {
+        return parts(state, rollout).stream().filter(RegionRollout::left).toList();
     }
 }

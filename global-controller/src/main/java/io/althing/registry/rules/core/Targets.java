@@ -19,8 +19,12 @@ import java.util.stream.Stream;
 public final class Targets {
     private Targets() {}
 
+    public static List<ServingTarget> all(RegistryState state, ModelName model) {
+        return state.all(Table.TARGETS, model + "/");
+    }
+
     public static List<ServingTarget> served(RegistryState state, ModelName model) {
-        return state.all(Table.TARGETS, model + "/").stream().filter(t -> t.stable().isPresent()).toList();
+        return all(state, model).stream().filter(t -> t.stable().isPresent()).toList();
     }
 
     public static List<ServingTarget> in(List<ServingTarget> targets, List<Region> regions) {
@@ -34,7 +38,7 @@ public final class Targets {
                 ? Optional.<Rollout>empty()
                 : Rollouts.latest(state, target.model()))
                 .filter(r -> !target.names(r.version()))
-                .filter(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region()))
+                .filter(r -> Rollouts.part(state, r, target.region())
                         .filter(p -> p.begun() && reported < p.revision()
                                 && !p.findings().contains(Finding.INVALID) && !revisedByRecovery(p))
                         .isPresent())
@@ -61,24 +65,24 @@ public final class Targets {
     /** The regions of the rollout that have not said yet that they serve what they should; during a rollback also others that may still serve its version. */
     public static List<Region> unconfirmed(RegistryState state, Rollout rollout) {
         boolean back = rollout.state() == Rollout.State.ROLLING_BACK;
-        Stream<Region> own = rollout.scope().stream().filter(r -> state
-                .get(Table.TARGETS, Table.key(rollout.model(), r)).filter(t -> !t.confirmed()).isPresent());
+        Stream<Region> own = rollout.scope().stream()
+                .filter(r -> of(state, rollout.model(), r).filter(t -> !t.confirmed()).isPresent());
         Stream<Region> others = back
-                ? state.all(Table.TARGETS, rollout.model() + "/").stream()
+                ? all(state, rollout.model()).stream()
                         .filter(t -> lingering(state, t).contains(rollout.version())).map(ServingTarget::region)
                 : Stream.empty();
         return Stream.concat(own, others).distinct().toList();
     }
 
     public static boolean named(RegistryState state, Rollout rollout) {
-        return state.all(Table.TARGETS, rollout.model() + "/").stream().anyMatch(t -> t.names(rollout.version()));
+        return all(state, rollout.model()).stream().anyMatch(t -> t.names(rollout.version()));
     }
 
     /** Whether the region's last word is that all its users get the version, with the one before only loaded beside it. */
     public static boolean switched(RegistryState state, Rollout rollout, RegionRollout part) {
         return part.full()
                 && part.weightBasisPoints() == BasisPoints.FULL
-                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region())).flatMap(ServingTarget::actual)
+                && of(state, rollout.model(), part.region()).flatMap(ServingTarget::actual)
                         .filter(actual -> actual.weightBasisPoints() == BasisPoints.FULL)
                         .flatMap(ServingTarget.Actual::canary).equals(Optional.of(rollout.version()));
     }

@@ -1,5 +1,6 @@
 package io.althing.registry.rules.gate;
 
+import io.althing.registry.Cause;
 import io.althing.registry.Question;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -97,21 +98,16 @@ public final class InconclusiveDecisions {
                         || analysis.onNoData() == RegionPolicy.OnNoData.INCONCLUSIVE);
     }
 
-    /** An answer to one region's question is not meant for another that is still measuring. */
+    /** An answer to one region's question is not meant for another that is still measuring, least of all one whose version fails in its monitoring. */
     private static List<Place> addressed(RegistryState state, Rollout rollout, Instant at) {
         List<Place> places = undecided(state, rollout, at).toList();
         List<Place> asking = places.stream().filter(place -> asks(state, place.part())).toList();
         return asking.isEmpty()
-                && Pauses.pausedByPersonAlone(rollout)
+                && rollout.cause().main() instanceof Cause.ByPerson
                         ? places.stream()
-                                .filter(place -> !proven(state, place) && !failsInMonitoring(state, place.part()))
+                                .filter(place -> !proven(state, place) && !inMonitoring(state, place.part()))
                                 .toList()
                         : asking;
-    }
-
-    /** A waiver would make the failing version the stable one, so it has to answer that region's own question. */
-    private static boolean failsInMonitoring(RegistryState state, RegionRollout part) {
-        return inMonitoring(state, part);
     }
 
     /** Whether the region has had its result since it asked, and has taken a step on it. */

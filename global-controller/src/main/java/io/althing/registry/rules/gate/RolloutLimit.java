@@ -8,7 +8,6 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.Wait;
 import io.althing.registry.command.Outcome;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.core.Advice;
 import io.althing.registry.rules.core.DecisionContext;
@@ -116,7 +115,7 @@ public final class RolloutLimit {
 
     public static Stream<Rollout> approved(RegistryState state) {
         return state.all(Table.ACTIVE_ROLLOUTS, "").stream()
-                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()).stream())
+                .flatMap(active -> Rollouts.of(state, active.rollout()).stream())
                 .filter(rollout -> rollout.state() != Rollout.State.AWAITING_APPROVAL);
     }
 
@@ -127,7 +126,7 @@ public final class RolloutLimit {
     }
 
     public static int most(RegistryState state) {
-        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        long active = Policies.active(state);
         return active == 0
                 ? FIRST_VERSIONS
                 : Policies.global(state, active).maxConcurrentRollouts();

@@ -7,7 +7,6 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.policy.PolicyRanges;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.region.Heartbeat;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
@@ -43,14 +42,14 @@ public final class Silence {
 
     /** Whether a freeze lets the region be silent in the rollout. */
     public static boolean allowed(RegistryState state, Rollout rollout, RegionRollout part) {
-        Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
+        Instant now = Clock.of(state).time();
         return Freeze.active(state, now).stream()
                 .anyMatch(freeze -> freeze.holds(state, rollout.model(), part.region()));
     }
 
     private static List<Region> awaited(RegistryState state, BiPredicate<Rollout, RegionRollout> counts) {
         return state.all(Table.LATEST_ROLLOUTS, "").stream()
-                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value()).stream())
+                .flatMap(latest -> Rollouts.of(state, latest.rollout()).stream())
                 .filter(r -> r.state() == Rollout.State.RUNNING || r.state() == Rollout.State.MONITORING)
                 .flatMap(r -> Rollouts.parts(state, r).stream()
                         .filter(p -> Targets.unfinished(state, r, p) && !Rollouts.excused(state, p)
@@ -116,12 +115,12 @@ public final class Silence {
     }
 
     public static long limit(RegistryState state) {
-        long active = state.get(Table.POLICY_STATE, Table.ONLY).map(PolicyState::active).orElse(0L);
+        long active = Policies.active(state);
         return Math.max(SHORTEST_MILLIS, Policies.global(state, active).regionLostAfterMillis());
     }
 
     public static long now(RegistryState state) {
-        return state.get(Table.CLOCK, Table.ONLY).map(clock -> clock.agreedMillis()).orElse(0L);
+        return Clock.of(state).agreedMillis();
     }
 
     private static long millis(RegistryState state, Region region) {
@@ -138,7 +137,7 @@ public final class Silence {
 
     /** By the log's time alone: the clock of whoever asks may be wrong. */
     private static long elapsed(RegistryState state, Region region) {
-        Instant now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).time();
+        Instant now = Clock.of(state).time();
         return heardAt(state, region).map(at -> now.toEpochMilli() - at.toEpochMilli()).orElse(0L);
     }
 }

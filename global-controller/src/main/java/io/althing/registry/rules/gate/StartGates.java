@@ -6,13 +6,13 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Served;
-import io.althing.registry.Table;
 import io.althing.registry.Wait;
 import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Place;
 import io.althing.registry.rules.policy.Policies;
@@ -68,8 +68,8 @@ public record StartGates(RegistryState state, Place place, long agreedMillis) {
         if (Rollouts.parts(state, rollout).stream().anyMatch(p -> p.previous().isPresent())) {
             return false;
         }
-        return state.all(Table.TARGETS, rollout.model() + "/").stream().filter(t -> t.stable().isPresent())
-                .allMatch(t -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), t.region()))
+        return Targets.all(state, rollout.model()).stream().filter(t -> t.stable().isPresent())
+                .allMatch(t -> Rollouts.part(state, rollout, t.region())
                         .filter(p -> p.previous().isEmpty()).isPresent());
     }
 
@@ -81,14 +81,14 @@ public record StartGates(RegistryState state, Place place, long agreedMillis) {
     /** Whether the version has the region's traffic. One that goes all at once is told so before it has loaded the version, and may fail to. */
     static boolean promoted(RegistryState state, Rollout rollout, RegionRollout part) {
         return part.full() && (Rollouts.excused(state, part)
-                || state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                || Targets.of(state, rollout.model(), part.region())
                         .filter(t -> t.confirmed()
                                 || t.actual().filter(a -> a.answersWith(rollout.version())).isPresent())
                         .isPresent());
     }
 
     private Optional<RegionRollout> part(Region other) {
-        return state.get(Table.REGION_ROLLOUTS, Table.key(place.rollout().id(), other));
+        return Rollouts.part(state, place.rollout(), other);
     }
 
     private Optional<Wait> required() {
@@ -203,7 +203,7 @@ public record StartGates(RegistryState state, Place place, long agreedMillis) {
         return required.stream()
                 .filter(r -> !rollout.scope().contains(r) && Presence.present(state, r)
                         && !Rollouts.waived(state, rollout.id(), r) && !addedAgain(state, rollout, r))
-                .filter(r -> state.get(Table.TARGETS, Table.key(rollout.model(), r))
+                .filter(r -> Targets.of(state, rollout.model(), r)
                         .filter(t -> t.names(rollout.version()) || (!failed && Standings.served(state, t).stream()
                                 .anyMatch(s -> s.version().equals(rollout.version()) && !failedSince(state, s))))
                         .isEmpty())
@@ -212,14 +212,14 @@ public record StartGates(RegistryState state, Place place, long agreedMillis) {
 
     /** A required region outside the rollout had a target at the request, unless it was absent or removed. Only a removal deletes that. */
     private static boolean addedAgain(RegistryState state, Rollout rollout, Region required) {
-        return state.get(Table.TARGETS, Table.key(rollout.model(), required)).isEmpty();
+        return Targets.of(state, rollout.model(), required).isEmpty();
     }
 
     /** Whether the region's analysis found harm after it last confirmed the version. Lifting the quarantine does not bring that back there. */
     private static boolean failedSince(RegistryState state, Served served) {
         return Index.rollouts(state, served.model())
                 .filter(r -> r.version().equals(served.version()))
-                .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), served.region())).stream())
+                .flatMap(r -> Rollouts.part(state, r, served.region()).stream())
                 .anyMatch(part -> part.revision() > served.lastIndex() && Rollouts.foundHarm(part));
     }
 
@@ -228,8 +228,8 @@ public record StartGates(RegistryState state, Place place, long agreedMillis) {
         if (most.isEmpty()) {
             return Optional.empty();
         }
-        List<VersionId> others = state.all(Table.TARGETS, rollout.model() + "/").stream()
-                .filter(t -> state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), t.region()))
+        List<VersionId> others = Targets.all(state, rollout.model()).stream()
+                .filter(t -> Rollouts.part(state, rollout, t.region())
                         .filter(p -> !p.left()).isEmpty())
                 .filter(t -> Presence.present(state, t.region()) && !Rollouts.waived(state, rollout.id(), t.region()))
                 .flatMap(t -> t.stable().stream()).filter(v -> !v.equals(rollout.version())).distinct().sorted()

@@ -1,7 +1,6 @@
 package io.althing.registry.rules.gate;
 
 import io.althing.registry.Clock;
-import io.althing.registry.Part;
 import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
@@ -15,6 +14,7 @@ import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.core.RollCalls;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.Place;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.policy.PolicyRules;
@@ -49,7 +49,7 @@ public final class StepGates {
 
     /** What the region's next step waits for, by the time the registry knows; empty if it may be taken now. */
     public static Optional<Wait> next(RegistryState state, RolloutId rollout, Region region, long agreedMillis) {
-        return next(state, rollout, region, new Clock(clock(state).time(), agreedMillis));
+        return next(state, rollout, region, new Clock(Clock.of(state).time(), agreedMillis));
     }
 
     /** What the region's next step waits for at that time; empty if it may be taken then. */
@@ -60,19 +60,19 @@ public final class StepGates {
 
     public static Optional<Wait> next(RegistryState state, Place place, Clock now) {
         var gates = new StepGates(state, place, now);
-        return halted(state, place.rollout()).or(() -> switch (place.part().state()) {
-            case Part.Waiting waiting -> gates.beforeFirstStep(waiting);
-            case Part.Canary(Part.Step step) -> gates.inCanary(step);
-            case Part.Monitoring _ ->
-                gates.unconfirmed().or(gates::agentRolledBack).or(gates::frozen).or(gates::monitoring);
-            case Part.Promoted _ -> gates.unconfirmed().or(gates::finished);
-            case Part.Left _ ->
+        return halted(state, place.rollout()).or(() -> switch (place.part().phase()) {
+            case WAITING -> gates.beforeFirstStep();
+            case CANARY -> gates.inCanary();
+            case MONITORING -> gates.unconfirmed().or(gates::agentRolledBack).or(gates::frozen).or(gates::monitoring);
+            case PROMOTED -> gates.unconfirmed().or(gates::finished);
+            case ROLLED_BACK ->
                 gates.confirmed() ? gates.finished() : Optional.of(new Wait.UnconfirmedRollback(place.at()));
         });
     }
 
-    private Optional<Wait> beforeFirstStep(Part.Waiting waiting) {
-        boolean untried = !waiting.validated() && place.policy().validation().isPresent() && !keepsTarget(state, place);
+    private Optional<Wait> beforeFirstStep() {
+        boolean untried = !place.part().validated() && place.policy().validation().isPresent()
+                && !keepsTarget(state, place);
         return onHold().or(() -> when(untried, () -> new Wait.Validation(place.at()))).or(this::frozen)
                 .or(this::lacking)
                 .or(() -> rollout.urgent()
@@ -81,11 +81,11 @@ public final class StepGates {
                                 .or(() -> RolloutLimit.wait(state, rollout)));
     }
 
-    private Optional<Wait> inCanary(Part.Step step) {
+    private Optional<Wait> inCanary() {
         return onHold().or(this::agentRolledBack).or(this::frozen).or(this::lacking)
                 .or(() -> rollout.urgent()
                         ? Optional.empty()
-                        : window().or(() -> pause(step)).or(() -> evidence(step)).or(this::lockstep))
+                        : window().or(this::pause).or(this::evidence).or(this::lockstep))
                 .or(this::silence);
     }
 
@@ -114,7 +114,7 @@ public final class StepGates {
 
     /** Why the region's monitoring may not end in favour of the version, however it would end. */
     public static Optional<Wait> undecided(RegistryState state, Place place) {
-        return halted(state, place.rollout()).or(new StepGates(state, place, clock(state))::agentRolledBack);
+        return halted(state, place.rollout()).or(new StepGates(state, place, Clock.of(state))::agentRolledBack);
     }
 
     private Optional<Wait> finished() {
@@ -163,16 +163,17 @@ public final class StepGates {
                 .or(this::finished);
     }
 
-    private Optional<Wait> pause(Part.Step step) {
-        boolean person = Policies.waitsForPerson(place.policy(), step.number()) && !step.lifted();
+    private Optional<Wait> pause() {
+        boolean person = Policies.waitsForPerson(place.policy(), place.part().step())
+                && place.part().lifted() < place.part().step();
         long left = pauseLeft(place.policy(), place.part(), now.agreedMillis());
         return left > 0
                 ? Optional.of(new Wait.Pause(place.at(), left, person))
                 : when(person, () -> new Wait.Person(place.at()));
     }
 
-    private Optional<Wait> evidence(Part.Step step) {
-        return step.passed()
+    private Optional<Wait> evidence() {
+        return place.part().stepPassed()
                 ? when(lacksProof(place), () -> new Wait.Proof(place.at(), exitIfCheaper()))
                 : unconfirmed().or(() -> Optional.of(new Wait.Evidence(place.at(), exitIfCheaper())));
     }
@@ -222,12 +223,8 @@ public final class StepGates {
 
     /** What the registry's clock would say if it were asked now: the time of the log never goes back, so it may be ahead of the wall clock. */
     public static Clock clock(RegistryState state, Instant wall) {
-        Clock log = clock(state);
+        Clock log = Clock.of(state);
         return new Clock(log.time().isAfter(wall) ? log.time() : wall, log.agreedMillis());
-    }
-
-    private static Clock clock(RegistryState state) {
-        return state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start);
     }
 
     /** The policy step that comes next in the region, where there is one. */
@@ -258,7 +255,7 @@ public final class StepGates {
     /** A frozen region may be down, and would neither try nor confirm again what it serves already. */
     public static boolean keepsTarget(RegistryState state, Place place) {
         return Silence.allowed(state, place.rollout(), place.part())
-                && state.get(Table.TARGETS, Table.key(place.rollout().model(), place.region())).filter(
+                && Targets.of(state, place.rollout().model(), place.region()).filter(
                         t -> t.canary().isEmpty() && t.fault().isEmpty() && t.serving(place.rollout().version()))
                         .isPresent();
     }

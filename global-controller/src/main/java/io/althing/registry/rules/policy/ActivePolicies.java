@@ -3,7 +3,6 @@ package io.althing.registry.rules.policy;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
 import java.util.List;
 
@@ -20,7 +19,7 @@ public record ActivePolicies(long policySet, GlobalPolicy global, List<RegionPol
 
     /** Reads them out of the state. */
     public static ActivePolicies of(RegistryState state) {
-        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        long active = Policies.active(state);
         return new ActivePolicies(active, Policies.global(state, active), state.all(Table.REGIONS, "").stream()
                 .filter(region -> !region.absent()).map(region -> Policies.region(state, active, region.region()))
                 .toList());

@@ -4,7 +4,6 @@ import io.althing.registry.Cause;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Table;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.refusal.PolicyRefusal;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.values.Region;
@@ -17,7 +16,7 @@ public final class FirstPolicies {
 
     /** Why no rollout may be requested yet, with the step that is missing. Once it is empty, it stays so. */
     public static Optional<Rejection> refusal(RegistryState state) {
-        if (state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active() > 0) {
+        if (Policies.active(state) > 0) {
             return Optional.empty();
         }
         List<Region> present = Presence.all(state).stream().filter(region -> Presence.present(state, region)).toList();

@@ -4,6 +4,7 @@ import io.althing.registry.RegionRecord;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
 import io.althing.registry.policy.GlobalPolicy;
+import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.values.BasisPoints;
 import io.althing.registry.values.Region;
@@ -85,5 +86,10 @@ public final class Policies {
         int end = nextWeightStep(policy, step).orElse(policy.steps().size());
         return policy.steps().subList(step + 1, end).stream().filter(RegionPolicy.Step.Pause.class::isInstance)
                 .map(RegionPolicy.Step.Pause.class::cast).toList();
+    }
+
+    /** The number of the policy set that holds now; 0 before the first. */
+    public static long active(RegistryState state) {
+        return state.get(Table.POLICY_STATE, Table.ONLY).map(PolicyState::active).orElse(0L);
     }
 }

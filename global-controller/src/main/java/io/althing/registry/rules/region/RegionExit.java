@@ -9,7 +9,6 @@ import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Table;
 import io.althing.registry.command.Event;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.catalog.ModelDecisions;
 import io.althing.registry.rules.core.DecisionContext;
@@ -20,6 +19,7 @@ import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Place;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.policy.PolicyDecisions;
 import io.althing.registry.rules.rollback.RollbackVoteDecisions;
 import io.althing.registry.rules.rollback.Settlement;
@@ -53,7 +53,7 @@ final class RegionExit {
             rollouts = rollouts.stream().filter(r -> !left(state, r, region, absent)).limit(most).toList();
         }
         for (Rollout rollout : rollouts) {
-            state.get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region)).ifPresent(part -> {
+            Rollouts.part(state, rollout, region).ifPresent(part -> {
                 story.add(new Event.RegionExcused(rollout.id(), region, absent
                         || Rollouts.waived(state, rollout.id(), region)));
                 leave(story, rollout, part, cause);
@@ -78,9 +78,9 @@ final class RegionExit {
         return Stream
                 .concat(state.all(Table.LATEST_ROLLOUTS, "").stream(), state.all(Table.ACTIVE_ROLLOUTS, "").stream())
                 .distinct()
-                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value()).stream())
+                .flatMap(active -> Rollouts.of(state, active.rollout()).stream())
                 .filter(r -> r.state().active() || r.state().analysed())
-                .filter(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), region))
+                .filter(r -> Rollouts.part(state, r, region)
                         .filter(part -> !part.left() || Rollouts.excused(state, part))
                         .isPresent())
                 .toList();
@@ -116,7 +116,7 @@ final class RegionExit {
 
     /** The policies of the regions that wait in the rollout, and of those outside it that serve another version of the model. */
     private static Stream<RegionPolicy> yetToBegin(RegistryState state, Rollout rollout) {
-        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        long active = Policies.active(state);
         return Stream.concat(
                 Rollouts.parts(state, rollout).stream().filter(RegionRollout::waiting)
                         .map(p -> ModelPolicies.of(state, rollout, p)),
@@ -127,7 +127,7 @@ final class RegionExit {
 
     private static boolean hasWayBack(RegistryState state, Rollout rollout, RegionRollout part) {
         return !part.unjudged(rollout.version()) && !Targets.switched(state, rollout, part)
-                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                && Targets.of(state, rollout.model(), part.region())
                         .flatMap(target -> RollbackTarget.of(state, target, rollout.version())).isPresent();
     }
 

@@ -14,6 +14,7 @@ import io.althing.registry.Table;
 import io.althing.registry.rules.core.Leftovers;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.Silence;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.standing.Standings;
@@ -56,15 +57,15 @@ public final class Regions {
 
     private static Optional<Conflict> behind(RegistryState state, Region region, ModelName model,
             Map<String, Rollout> tried) {
-        Optional<ServingTarget> here = state.get(Table.TARGETS, Table.key(model, region));
+        Optional<ServingTarget> here = Targets.of(state, model, region);
         Optional<VersionId> own = here.flatMap(ServingTarget::stable);
         Optional<VersionId> monitored = here.flatMap(t -> monitored(state, t));
         Predicate<VersionId> good = v -> Standings.sound(state, model, v) && !takenBack(state, model, region, v)
                 && Optional.ofNullable(tried.get(Table.key(model, v)))
-                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), region)))
+                        .flatMap(r -> Rollouts.part(state, r, region))
                         .filter(p -> Rollouts.harmed(state, p)).isEmpty();
         SortedMap<VersionId, List<Region>> others = new TreeMap<>();
-        for (ServingTarget target : state.all(Table.TARGETS, model + "/")) {
+        for (ServingTarget target : Targets.all(state, model)) {
             monitored(state, target).filter(good).or(target::stable)
                     .filter(v -> !target.region().equals(region) && Presence.takesPart(state, target.region()))
                     .filter(v -> !own.equals(Optional.of(v)) && !monitored.equals(Optional.of(v))).filter(good)
@@ -87,7 +88,7 @@ public final class Regions {
     private static boolean takenBack(RegistryState state, ModelName model, Region region, VersionId version) {
         return state.get(Table.SERVED, Table.key(model, region, version)).filter(Served::retired).isPresent()
                 || Rollouts.latest(state, model).filter(r -> r.version().equals(version))
-                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), region)))
+                        .flatMap(r -> Rollouts.part(state, r, region))
                         .filter(p -> p.recovery() != RegionRollout.Recovery.NONE).isPresent();
     }
 
@@ -103,14 +104,14 @@ public final class Regions {
     /** When the region first confirmed the version, or else was told to serve it. */
     private static long since(RegistryState state, ModelName model, Region region, VersionId version) {
         return state.get(Table.SERVED, Table.key(model, region, version)).map(Served::firstIndex)
-                .or(() -> state.get(Table.TARGETS, Table.key(model, region)).map(ServingTarget::index)).orElse(0L);
+                .or(() -> Targets.of(state, model, region).map(ServingTarget::index)).orElse(0L);
     }
 
     /** Whether a rollout took its version from a region that served the model before, and had no way back for it. */
     public static boolean leftWithNothing(RegistryState state, ServingTarget target) {
         return target.stable().isEmpty() && (Leftovers.of(state, target.model(), target.region()).emptied()
                 || Rollouts.latest(state, target.model())
-                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
+                        .flatMap(r -> Rollouts.part(state, r, target.region()))
                         .filter(p -> Rollouts.leftWithNothing(target.model(), p)).isPresent());
     }
 

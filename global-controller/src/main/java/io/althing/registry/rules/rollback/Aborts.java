@@ -4,7 +4,6 @@ import io.althing.registry.Cause;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.command.Command;
-import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
@@ -38,7 +37,7 @@ public final class Aborts {
                 Rollouts.regions(before, rollout, part -> part.serves() && !part.had(rollout.version()))::contains,
                 cause);
         List<Region> stuck = Withdrawals.keeping(before, withdrawal);
-        Settlement.closeRollbackVote(before, rollout, cause).ifPresent(story::add);
+        RollbackVoteDecisions.close(story, rollout, cause);
         Withdrawals.hurry(story, rollout, _ -> true, cause);
         Withdrawals.withdraw(story, withdrawal);
         Withdrawals.takeOut(story, rollout, _ -> true, cause);
@@ -48,7 +47,7 @@ public final class Aborts {
                 ? new Cause.Aborted(cause.by(), cause.reason(), Targets.unconfirmed(before, rollout))
                         .and(rollout.cause())
                 : cause.and(Withdrawals.kept(rollout, stuck));
-        story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.ABORTED,
+        story.add(Lifecycle.abort(rollout,
                 main.and(earlier(story.state(), rollout, stuck)).and(waiting(story.state(), rollout))));
         return story.accepted();
     }

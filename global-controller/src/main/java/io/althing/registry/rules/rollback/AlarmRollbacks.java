@@ -9,10 +9,10 @@ import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.GlobalPolicy;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.Presence;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.policy.VoteCounting;
@@ -34,7 +34,7 @@ final class AlarmRollbacks {
      */
     static List<Event> after(DecisionContext context, Event.AlarmRaised raised) {
         RegistryState state = context.state();
-        long policySet = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        long policySet = Policies.active(state);
         List<Region> alarmed = state.all(Table.ALARMS, raised.model() + "/").stream()
                 .filter(alarm -> alarm.open() && alarm.version().equals(raised.version())).map(Alarm::region)
                 .distinct().filter(region -> Presence.present(state, region))
@@ -74,7 +74,7 @@ final class AlarmRollbacks {
     /** The regions that go back if the alarms carry the vote; an empty list stands for all. */
     private static Optional<List<Region>> voted(RegistryState state, GlobalPolicy.RollbackVoteRules rules,
             Event.AlarmRaised raised, List<Region> alarmed) {
-        List<Region> voters = state.all(Table.TARGETS, raised.model() + "/").stream()
+        List<Region> voters = Targets.all(state, raised.model()).stream()
                 .filter(target -> Alarm.watched(target.stable(), target.canary()).equals(Optional.of(raised.version())))
                 .map(ServingTarget::region).filter(region -> Presence.present(state, region)).toList();
         return Optional.of(rules.abortScope() == GlobalPolicy.AbortScope.FLEET ? List.<Region>of() : alarmed)

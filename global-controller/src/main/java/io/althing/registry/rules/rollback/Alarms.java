@@ -14,6 +14,7 @@ import io.althing.registry.region.Applied;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.Draft;
 import io.althing.registry.rules.core.PendingEvents;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import java.util.List;
@@ -38,7 +39,7 @@ public final class Alarms {
         if (command.basis().isBlank()) {
             return DecisionContext.invalid("basis", "", RollbackRefusal.NO_FIGURES);
         }
-        if (context.state().get(Table.TARGETS, Table.key(command.model(), command.region()))
+        if (Targets.of(context.state(), command.model(), command.region())
                 .flatMap(target -> Alarm.watched(target.stable(), target.canary())).filter(command.version()::equals)
                 .isEmpty()) {
             return DecisionContext.notNow("outdated", RollbackRefusal.ALARM_OF_OTHER_VERSION, command.version(),

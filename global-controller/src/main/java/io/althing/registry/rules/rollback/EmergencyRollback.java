@@ -82,7 +82,7 @@ public final class EmergencyRollback {
                     story.add(new Event.ModelRolledBack(model, version, rid, grounds,
                             Optional.of(stuck).filter(kept -> !kept.isEmpty())));
                     Withdrawals.withdraw(story, withdrawal);
-                    Recoveries.stopped(story, model);
+                    Lifecycle.stopWatching(story, model);
                     return story.accepted();
                 });
     }
@@ -97,7 +97,7 @@ public final class EmergencyRollback {
 
     /** Regions asked for that were told to leave the version before, and have not confirmed it. */
     private static Stream<Region> lingering(RegistryState state, Withdrawal withdrawal) {
-        return state.all(Table.TARGETS, withdrawal.model() + "/").stream()
+        return Targets.all(state, withdrawal.model()).stream()
                 .filter(target -> Targets.lingering(state, target).contains(withdrawal.version()))
                 .map(ServingTarget::region).filter(withdrawal.regions());
     }

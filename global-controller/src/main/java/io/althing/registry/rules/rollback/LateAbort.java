@@ -5,7 +5,6 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Table;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.refusal.Refusal;
 import io.althing.registry.refusal.RollbackRefusal;
@@ -24,7 +23,7 @@ final class LateAbort {
 
     static Outcome refusal(DecisionContext context, Rollout rollout) {
         RegistryState state = context.state();
-        List<ServingTarget> left = state.all(Table.TARGETS, rollout.model() + "/").stream()
+        List<ServingTarget> left = Targets.all(state, rollout.model()).stream()
                 .filter(t -> !t.names(rollout.version())).toList();
         return DecisionContext.notNow("ended", RollbackRefusal.ABORT_TOO_LATE, rollout.id(), rollout.state(),
                 Targets.named(state, rollout)

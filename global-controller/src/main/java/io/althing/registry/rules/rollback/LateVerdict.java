@@ -5,13 +5,11 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Table;
 import io.althing.registry.command.Event;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
-import io.althing.registry.rules.gate.Pauses;
 import io.althing.registry.rules.policy.Place;
 import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.rules.standing.RollbackTarget;
@@ -33,7 +31,7 @@ final class LateVerdict {
      */
     static Optional<ServingTarget> target(DecisionContext context, Place place, long check) {
         Rollout rollout = place.rollout();
-        return context.state().get(Table.TARGETS, Table.key(rollout.model(), place.region()))
+        return Targets.of(context.state(), rollout.model(), place.region())
                 .filter(t -> (!rollout.state().analysed() && (place.part().full()
                         || (!place.part().open() && check > place.part().lastCheck())))
                         || unheard(place.part(), check))
@@ -81,19 +79,18 @@ final class LateVerdict {
                     .filter(t -> !brings && t.stable().equals(Optional.of(failed.version()))).map(ServingTarget::region)
                     .filter(running.scope()::contains).toList();
             if (running.id().equals(failed.id())) {
-                story.add(Pauses.paused(state, running.id(),
-                        new Cause.HarmOfOwnVersion(running.id(), running.model(), running.version(), cause)));
+                Lifecycle.pause(story, running.id(),
+                        new Cause.HarmOfOwnVersion(running.id(), running.model(), running.version(), cause));
             } else if (brings && Policies.global(state, running.policySet()).rollbackVote().untrustedRegions() == 0) {
                 Predicate<Region> earlier = region -> Rollouts.hasFromEarlier(state, running, region);
-                Settlement.closeRollbackVote(state, running, cause).ifPresent(story::add);
+                RollbackVoteDecisions.close(story, running, cause);
                 Withdrawals.takeOut(story, running, earlier, cause);
                 Withdrawals.withdraw(story, new Withdrawal(running, earlier.negate(),
                         cause.and(Aborts.stillServed(running, Targets.naming(state, running, earlier),
                                 Cause.Remedy.ROLL_BACK))));
             } else if (brings || !comparing.isEmpty()) {
-                story.add(
-                        Pauses.paused(state, running.id(), new Cause.HarmOfEarlierRollout(running.id(), running.model(),
-                                running.version(), failed.version(), comparing, cause)));
+                Lifecycle.pause(story, running.id(), new Cause.HarmOfEarlierRollout(running.id(), running.model(),
+                        running.version(), failed.version(), comparing, cause));
             }
         });
     }

@@ -1,7 +1,6 @@
 package io.althing.registry.rules.rollback;
 
 import io.althing.registry.Cause;
-import io.althing.registry.ModelVersion;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.RollbackVote;
@@ -110,17 +109,13 @@ public final class LocalRollbacks {
                         .abortScope() != GlobalPolicy.AbortScope.FLEET
                 && brings.filter(r -> !r.id().equals(rollout.id())).isEmpty();
         return !Rollouts.foundHarm(place.part()) && !settled
-                && (!quarantined(state, rollout) || brings.isPresent() || Targets.named(state, rollout));
+                && (!Standings.quarantined(state, rollout.model(), rollout.version()) || brings.isPresent()
+                        || Targets.named(state, rollout));
     }
 
     private static boolean votedDown(RegistryState state, Rollout rollout) {
         return Rollouts.lastVote(state, rollout).filter(v -> v.result() == RollbackVote.Result.ROLLBACK)
                 .isPresent();
-    }
-
-    private static boolean quarantined(RegistryState state, Rollout rollout) {
-        return state.get(Table.VERSIONS, Table.key(rollout.model(), rollout.version()))
-                .flatMap(ModelVersion::quarantineCause).isPresent();
     }
 
     /** Whether the region has left the version: by a rollback, or for a later one while one of its agents was cut off. */
@@ -131,7 +126,7 @@ public final class LocalRollbacks {
     /** Whether the region's target names the version, other than as the canary of a later rollout. */
     private static boolean hasStill(RegistryState state, Place place) {
         Rollout rollout = place.rollout();
-        return state.get(Table.TARGETS, Table.key(rollout.model(), place.region()))
+        return Targets.of(state, rollout.model(), place.region())
                 .map(target -> target.canary().filter(share -> !share.rollout().equals(rollout.id())).isPresent()
                         ? target.alone()
                         : target)

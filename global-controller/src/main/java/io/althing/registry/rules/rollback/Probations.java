@@ -1,6 +1,5 @@
 package io.althing.registry.rules.rollback;
 
-import io.althing.registry.Cause;
 import io.althing.registry.Probation;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
@@ -10,6 +9,7 @@ import io.althing.registry.command.Event;
 import io.althing.registry.region.Applied;
 import io.althing.registry.rules.core.Draft;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.Place;
 import java.util.Optional;
 
@@ -40,7 +40,7 @@ public final class Probations {
     static Optional<Event> reopening(RegistryState state, Command.OpenRollbackVote verdict, Place place) {
         Rollout rollout = place.rollout();
         boolean failed = Probation.gave(verdict.evidence()) && place.part().full()
-                && state.get(Table.TARGETS, Table.key(rollout.model(), verdict.region()))
+                && Targets.of(state, rollout.model(), verdict.region())
                         .flatMap(target -> target.probation()).filter(own -> own.rollout().equals(rollout.id()))
                         .isPresent();
 
@@ -48,8 +48,7 @@ public final class Probations {
                 .filter(latest -> !latest.state().ended() || UnnamedVersion.reachedUsers(state, latest)).isPresent();
         return failed && rollout.state().succeeded() && !overtaken
                 && Rollouts.beside(state, rollout.model()).isEmpty()
-                        ? Optional.of(new Event.RolloutMoved(rollout.id(), Rollout.State.MONITORING,
-                                new Cause.ProbationFailed(rollout.version(), verdict.region())))
+                        ? Optional.of(Lifecycle.reopen(rollout, verdict.region()))
                         : Optional.empty();
     }
 }

@@ -42,32 +42,29 @@ public final class ReportDeadlines {
 
     /** A rollout does not wait for ever for a region that says nothing. */
     public static List<Event> atDeadline(DecisionContext context, RolloutId id) {
-        Optional<Rollout> found = context.state().get(Table.ROLLOUTS, id.value());
-        List<Region> silent = found.map(r -> silent(context.state(), r)).orElseGet(List::of);
-        if (found.isEmpty() || silent.isEmpty()) {
-            // the regions that it waited for may be absent by now
-            return Settlement.next(context.state(), id);
-        }
-        Rollout rollout = found.get();
+        return Rollouts.of(context.state(), id).map(rollout -> overdue(context, rollout)).orElse(List.of());
+    }
 
-        return switch (rollout.state()) {
-            case RUNNING, MONITORING -> Rollouts.parts(context.state(), rollout).stream()
-                    .anyMatch(p -> p.full() && silent.contains(p.region())
-                            && Silence.allowed(context.state(), rollout, p))
-                                    ? List.of(new Event.ReportsAwaited(id,
-                                            Silence.now(context.state())
-                                                    + patience(context.state(), rollout)))
-                                    : without(context, rollout, silent);
-            case ROLLING_BACK -> Recoveries.escalated(rollout,
-                    new Cause.RollbackUnconfirmed(late(context.state(), rollout, silent), rollout.version()));
-            default -> {
-                List<Region> unconfirmed = unconfirmed(context.state(), rollout);
-                yield Recoveries.escalated(rollout, unconfirmed.isEmpty()
-                        ? new Cause.RecoveryUnreported(late(context.state(), rollout, silent))
-                        : new Cause.RollbackUnconfirmed(late(context.state(), rollout, unconfirmed),
-                                rollout.version()));
-            }
-        };
+    private static List<Event> overdue(DecisionContext context, Rollout rollout) {
+        RegistryState state = context.state();
+        List<Region> silent = silent(state, rollout);
+        if (silent.isEmpty()) {
+            // the regions that it waited for may be absent by now
+            return Lifecycle.next(state, rollout).stream().toList();
+        } else if (!rollout.state().analysed()) {
+            List<Region> unconfirmed = rollout.state() == Rollout.State.ROLLING_BACK
+                    ? silent
+                    : unconfirmed(state, rollout);
+            return List.of(Lifecycle.escalate(rollout, unconfirmed.isEmpty()
+                    ? new Cause.RecoveryUnreported(late(state, rollout, silent))
+                    : new Cause.RollbackUnconfirmed(late(state, rollout, unconfirmed), rollout.version())));
+        }
+        boolean frozen = Rollouts.parts(state, rollout).stream()
+                .anyMatch(
+                        part -> part.full() && silent.contains(part.region()) && Silence.allowed(state, rollout, part));
+        return frozen
+                ? List.of(new Event.ReportsAwaited(rollout.id(), context.agreed() + patience(state, rollout)))
+                : without(context, rollout, silent);
     }
 
     /**
@@ -75,29 +72,21 @@ public final class ReportDeadlines {
      * If that leaves no region with the version, the rollout is rolled back like any other.
      */
     private static List<Event> without(DecisionContext context, Rollout rollout, List<Region> silent) {
-        List<RegionRollout> gone = Settlement.back(Rollouts.parts(context.state(), rollout)).stream()
-                .filter(p -> silent.contains(p.region())).toList();
-        List<Region> again = silent.stream().filter(region -> gone.stream().noneMatch(p -> p.region().equals(region)))
-                .filter(region -> !RollbackTarget.keeps(context.state(), rollout.model(), region, rollout.version()))
-                .filter(region -> Rollouts.part(context.state(), rollout, region)
-                        .filter(p -> !p.unjudged(rollout.version())).isPresent())
-                .filter(region -> context.state().get(Table.REGION_ROLLOUTS, Table.key(rollout.id(), region))
-                        .filter(p -> !p.compares() && Targets.switched(context.state(), rollout, p)).isEmpty())
-                .toList();
+        RegistryState state = context.state();
+        List<Region> back = Rollouts.regions(state, rollout, part -> silent.contains(part.region()) && part.full()
+                && !part.unjudged(rollout.version()) && (part.compares() || !Targets.switched(state, rollout, part))
+                && !RollbackTarget.keeps(state, rollout.model(), part.region(), rollout.version()));
         Cause cause = new Cause.NotConfirmedInTime(silent)
-                .and(gone.stream().map(p -> new Cause.Left(p.region(), ShortCauses.of(p.cause(), 100))).toList())
-                .and(Optional.of(new Cause.MayTryAgain(rollout.model(), rollout.version(), again))
-                        .filter(_ -> !again.isEmpty()));
+                .and(Rollouts.left(state, rollout).stream().filter(part -> silent.contains(part.region()))
+                        .map(part -> new Cause.Left(part.region(), ShortCauses.of(part.cause(), 100))).toList())
+                .and(Optional.of(new Cause.MayTryAgain(rollout.model(), rollout.version(), back))
+                        .filter(_ -> !back.isEmpty()));
         var story = new PendingEvents(context);
-        List<RegionRollout> promoted = Rollouts.parts(context.state(), rollout).stream()
-                .filter(RegionRollout::full).toList();
-        Withdrawals.withdraw(story, new Withdrawal(rollout, Rollouts.regions(context.state(), rollout,
-                p -> p.full() && again.contains(p.region()))::contains, cause));
-        boolean served = promoted.stream().anyMatch(p -> !silent.contains(p.region()));
-        List<RegionRollout> left = Rollouts.parts(story.state(), rollout);
-        if (Settlement.back(left).size() < left.size() && !Settlement.monitored(left)) {
-            story.addAll(Settlement.moved(rollout, served ? Rollout.State.SUCCEEDED_PARTLY : Rollout.State.ESCALATED,
-                    cause));
+        Withdrawals.withdraw(story, new Withdrawal(rollout, back::contains, cause));
+        if (!Rollouts.allLeft(story.state(), rollout)
+                && Rollouts.regions(story.state(), rollout, RegionRollout::monitoring).isEmpty()) {
+            story.add(Lifecycle.endWithoutSilent(rollout,
+                    !silent.containsAll(Rollouts.regions(state, rollout, RegionRollout::full)), cause));
         }
         return story.events();
     }
@@ -124,7 +113,7 @@ public final class ReportDeadlines {
 
     /** The regions that may still serve the rollout's version, though it did harm or people rolled it back there. */
     private static List<Region> unconfirmed(RegistryState state, Rollout rollout) {
-        return state.all(Table.TARGETS, rollout.model() + "/").stream()
+        return Targets.all(state, rollout.model()).stream()
                 .filter(target -> !target.confirmed() && Targets.lingering(state, target).contains(rollout.version()))
                 .map(ServingTarget::region)
                 .filter(region -> Standings.quarantined(state, rollout.model(), rollout.version())
@@ -150,7 +139,7 @@ public final class ReportDeadlines {
     }
 
     public static void heard(Draft draft, RolloutId id) {
-        Deadlines.of(draft, Deadline.Kind.CONFIRMATION, id.value()).flatMap(_ -> draft.get(Table.ROLLOUTS, id.value()))
+        Deadlines.of(draft, Deadline.Kind.CONFIRMATION, id.value()).flatMap(_ -> Rollouts.of(draft, id))
                 .filter(rollout -> rollout.ended(draft) && silent(draft, rollout).isEmpty())
                 .ifPresent(_ -> Deadlines.end(draft, Deadline.Kind.CONFIRMATION, id.value()));
     }
@@ -165,8 +154,8 @@ public final class ReportDeadlines {
 
     /** The deadline for reports; a region that has just been told something new, or was told it during a vote, gets all of the time. */
     static Optional<Event> awaits(RegistryState state, RolloutId id, List<Event> events) {
-        long now = state.get(Table.CLOCK, Table.ONLY).orElseGet(Clock::start).agreedMillis();
-        return state.get(Table.ROLLOUTS, id.value()).filter(r -> !silent(state, r).isEmpty())
+        long now = Clock.of(state).agreedMillis();
+        return Rollouts.of(state, id).filter(r -> !silent(state, r).isEmpty())
                 .filter(r -> Deadlines.of(state, Deadline.Kind.CONFIRMATION, id.value()).isEmpty()
                         || settled(events, r)
                         || silent(state, r).stream().anyMatch(region -> told(events, r, region)))

@@ -53,7 +53,7 @@ final class RollbackRefusals {
             List<Region> stuck) {
         RegistryState state = context.state();
         ModelName model = command.model();
-        List<ServingTarget> targets = Targets.in(state.all(Table.TARGETS, model + "/"), command.regions());
+        List<ServingTarget> targets = Targets.in(Targets.all(state, model), command.regions());
         return UnnamedVersion.onlyWayBack(context, command, version).orElseGet(() -> {
             if (!stuck.isEmpty()) {
                 return withoutTarget(state, command, version, targets, stuck);

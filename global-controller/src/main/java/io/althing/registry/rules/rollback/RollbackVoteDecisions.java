@@ -2,10 +2,8 @@ package io.althing.registry.rules.rollback;
 
 import io.althing.registry.Cause;
 import io.althing.registry.RegionEvidence;
-import io.althing.registry.RegionRecord;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
-import io.althing.registry.Rejection;
 import io.althing.registry.RollbackVote;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
@@ -26,7 +24,6 @@ import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
-import io.althing.registry.rules.gate.Pauses;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.Place;
 import io.althing.registry.rules.policy.Policies;
@@ -47,38 +44,37 @@ public final class RollbackVoteDecisions {
     private RollbackVoteDecisions() {}
 
     public static Outcome open(DecisionContext context, Command.OpenRollbackVote command) {
-        Region region = command.region();
-        Optional<Place> found = Place.of(context.state(), command.rollout(), region);
-        if (found.isEmpty()) {
-            return DecisionContext.noSuch("rollout", Table.key(command.rollout(), region));
-        }
-        if (!context.signedBy(region, command)) {
-            return DecisionContext.badSignature(region, "verdict");
-        }
-        String mark = Table.key(region, command.journal().journal());
-        long seen = context.state().get(Table.JOURNAL_MARKS, mark).map(JournalMark::sequence).orElse(0L);
+        return Place.signed(context, command.rollout(), command.region(), "verdict",
+                place -> repeated(context, command).orElseGet(() -> {
+                    Optional<Event> reopening = Probations.reopening(context.state(), command, place);
+                    Optional<ServingTarget> late = LateVerdict.target(context, place, command.evidence().check())
+                            .filter(_ -> reopening.isEmpty());
+                    return unfit(context, command, place).filter(_ -> reopening.isEmpty() && late.isEmpty())
+                            .or(() -> unproven(command, place)).orElseGet(() -> {
+                                var story = new PendingEvents(context);
+                                reopening.ifPresent(story::add);
+                                late.ifPresentOrElse(
+                                        target -> LateVerdict.taken(story, place, target, command.evidence().check(),
+                                                command.basis()),
+                                        () -> opened(story, context, command, place));
+                                return story.accepted();
+                            });
+                }));
+    }
+
+    private static Optional<Outcome> repeated(DecisionContext context, Command.OpenRollbackVote command) {
+        long seen = context.state().get(Table.JOURNAL_MARKS, Table.key(command.region(), command.journal().journal()))
+                .map(JournalMark::sequence).orElse(0L);
         if (command.journal().sequence() <= seen) {
-            return DecisionContext.notNow("replayed",
-                    RollbackRefusal.REPLAYED, command.journal().sequence(), region);
+            return Optional.of(DecisionContext.notNow("replayed", RollbackRefusal.REPLAYED,
+                    command.journal().sequence(), command.region()));
         }
-        if (context.state().get(Table.ROLLBACK_VOTES, command.rollbackVote().value()).isPresent()) {
-            return DecisionContext
-                    .refuse(new Rejection.AlreadyExists("rollbackVote", command.rollbackVote().value(),
-                            Cause.Refused.of(RollbackRefusal.VOTE_ID_TAKEN, command.rollbackVote())));
-        }
-        Optional<Event> reopening = Probations.reopening(context.state(), command, found.get());
-        if (reopening.isPresent()) {
-            return unproven(command, found.get()).orElseGet(() -> opened(context, command, found.get(), reopening));
-        }
-        Optional<ServingTarget> late = LateVerdict.target(context, found.get(), command.evidence().check());
-        return (late.isPresent() ? Optional.<Outcome>empty() : unfit(context, command, found.get()))
-                .or(() -> unproven(command, found.get()))
-                .orElseGet(() -> late.map(target -> {
-                    var story = new PendingEvents(context);
-                    LateVerdict.taken(story, found.get(), target, command.evidence().check(), command.basis());
-                    return story.accepted();
-                })
-                        .orElseGet(() -> opened(context, command, found.get(), Optional.empty())));
+        return taken(context.state(), command.rollbackVote());
+    }
+
+    private static Optional<Outcome> taken(RegistryState state, RollbackVoteId id) {
+        return state.get(Table.ROLLBACK_VOTES, id.value())
+                .map(_ -> DecisionContext.exists("rollbackVote", id.value(), RollbackRefusal.VOTE_ID_TAKEN, id));
     }
 
     private static Optional<Outcome> unfit(DecisionContext context, Command.OpenRollbackVote command,
@@ -127,32 +123,53 @@ public final class RollbackVoteDecisions {
                         RollbackRefusal.EVIDENCE_MALFORMED, COMPONENTS));
     }
 
-    private static Outcome opened(DecisionContext context, Command.OpenRollbackVote command, Place place,
-            Optional<Event> reopening) {
+    private static void opened(PendingEvents story, DecisionContext context, Command.OpenRollbackVote command,
+            Place place) {
         Rollout rollout = place.rollout();
         Region region = command.region();
-        List<Region> voters = voters(context, rollout);
-        GlobalPolicy.RollbackVoteRules rules = Policies.global(context.state(), rollout.policySet()).rollbackVote();
-        var opened = new Event.RollbackVoteOpened(command.rollbackVote(), rollout.id(), Optional.of(region), voters,
-                context.agreed() + rules.deadlineMillis(), Optional.of(command.checkCounts().digest()), command.minor(),
-                Optional.of(command.journal()), Optional.empty(), Optional.empty());
-        var vote = new Vote(command.rollbackVote(), region, Vote.Choice.ROLLBACK, command.evidence(), command.basis(),
-                command.signature(), context.at().time());
-        var story = new PendingEvents(context);
-        reopening.ifPresent(story::add);
         Withdrawals.withdraw(story, new Withdrawal(place, new Cause.AnalysisFailed(command.basis(), command.minor())));
         if (!Presence.present(context.state(), region)) {
-            LateVerdict.afterLeaving(story, story.state().get(Table.ROLLOUTS, rollout.id().value()).orElseThrow(),
+            LateVerdict.afterLeaving(story, story.rollout(rollout.id()),
                     new Cause.LateHarm(region, Cause.Lateness.REGION_ABSENT, command.basis()));
-            return story.accepted();
+            return;
         }
-        story.add(opened);
-        story.add(new Event.VoteCast(rollout.id(), vote));
-        story.state().get(Table.ROLLBACK_VOTES, command.rollbackVote().value())
-                .ifPresent(rollbackVote -> settle(story, rollbackVote,
-                        VoteCounting.count(rules, rollbackVote, List.of(vote)),
-                        List.of()));
-        return story.accepted();
+        story.add(new Event.RollbackVoteOpened(command.rollbackVote(), rollout.id(), Optional.of(region),
+                voters(context, rollout),
+                deadline(context, rollout), Optional.of(command.checkCounts().digest()), command.minor(),
+                Optional.of(command.journal()), Optional.empty(), Optional.empty()));
+        story.add(new Event.VoteCast(rollout.id(), new Vote(command.rollbackVote(), region, Vote.Choice.ROLLBACK,
+                command.evidence(), command.basis(), command.signature(), context.at().time())));
+        count(story, command.rollbackVote());
+    }
+
+    /**
+     * Opens a vote in which no region has rolled back yet, and each goes by its own checks.
+     *
+     * @param asker the region whose signal asks for it; empty if a person does, for that reason
+     */
+    public static Event asked(DecisionContext context, Rollout rollout, Optional<Region> asker,
+            Optional<String> reason) {
+        return new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), context.at().index()), rollout.id(), asker,
+                voters(context, rollout), deadline(context, rollout), Optional.empty(), false, Optional.empty(),
+                reason.map(_ -> context.actor().id()), reason);
+    }
+
+    private static long deadline(DecisionContext context, Rollout rollout) {
+        return context.agreed() + Policies.global(context.state(), rollout.policySet()).rollbackVote().deadlineMillis();
+    }
+
+    /** Settles the vote if the papers so far decide it. */
+    private static void count(PendingEvents story, RollbackVoteId id) {
+        RollbackVote open = story.state().get(Table.ROLLBACK_VOTES, id.value()).orElseThrow();
+        settle(story, open, VoteCounting.count(rules(story.state(), open), open, Rollouts.votes(story.state(), id)),
+                List.of());
+    }
+
+    /** The rollout ends, and its open vote without a result. */
+    static void close(PendingEvents story, Rollout rollout, Cause cause) {
+        Rollouts.lastVote(story.state(), rollout).filter(vote -> vote.result() == RollbackVote.Result.OPEN)
+                .ifPresent(vote -> story.add(new Event.RollbackVoteSettled(vote.id(), RollbackVote.Result.UNDECIDED,
+                        new RollbackVote.Counts(0, 0, 0, vote.voters().size(), 0, Optional.empty(), cause))));
     }
 
     public static Outcome call(DecisionContext context, Command.CallRollbackVote command) {
@@ -166,13 +183,9 @@ public final class RollbackVoteDecisions {
                         RollbackRefusal.NOBODY_ANALYSES, rollout.id(), rollout.state(),
                         Advice.rollback(rollout.model(), rollout.version(), List.of(), Optional.empty()));
             }
-            long deadline = context.agreed()
-                    + Policies.global(context.state(), rollout.policySet()).rollbackVote().deadlineMillis();
-            return DecisionContext.withoutReason(command.reason()).orElseGet(() -> DecisionContext.accept(
-                    new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), context.at().index()), rollout.id(),
-                            Optional.empty(), voters(context, rollout), deadline, Optional.empty(), false,
-                            Optional.empty(),
-                            Optional.of(context.actor().id()), Optional.of(command.reason()))));
+            return DecisionContext.withoutReason(command.reason()).orElseGet(
+                    () -> DecisionContext
+                            .accept(asked(context, rollout, Optional.empty(), Optional.of(command.reason()))));
         });
     }
 
@@ -183,14 +196,12 @@ public final class RollbackVoteDecisions {
                 .filter(v -> v.choice() != Vote.Choice.ABSTAIN).isPresent();
         if (open.voters().contains(absent) && !decided) {
             story.add(new Event.VoterExcused(id, open.rollout(), absent));
-            RollbackVote rest = story.state().get(Table.ROLLBACK_VOTES, id.value()).orElseThrow();
-            settle(story, rest, VoteCounting.count(rules(story.state(), rest), rest,
-                    Rollouts.votes(story.state(), id)), List.of());
+            count(story, id);
         }
     }
 
     /** The regions that serve the version or are about to. */
-    public static List<Region> voters(DecisionContext context, Rollout rollout) {
+    private static List<Region> voters(DecisionContext context, Rollout rollout) {
         return Rollouts.parts(context.state(), rollout).stream()
                 .filter(p -> p.serves() || p.waiting()).map(RegionRollout::region)
                 .filter(context.presentRegions()::contains).toList();
@@ -228,11 +239,7 @@ public final class RollbackVoteDecisions {
                 command.signature(), context.at().time());
         var story = new PendingEvents(context);
         story.add(new Event.VoteCast(rollbackVote.rollout(), vote));
-        settle(story, rollbackVote,
-                VoteCounting.count(rules(context.state(), rollbackVote),
-                        rollbackVote,
-                        Rollouts.votes(story.state(), rollbackVote.id())),
-                List.of());
+        count(story, rollbackVote.id());
         return story.accepted();
     }
 
@@ -261,7 +268,7 @@ public final class RollbackVoteDecisions {
     }
 
     private static GlobalPolicy global(RegistryState state, RollbackVote rollbackVote) {
-        long policySet = state.get(Table.ROLLOUTS, rollbackVote.rollout().value()).map(Rollout::policySet).orElse(0L);
+        long policySet = Rollouts.of(state, rollbackVote.rollout()).map(Rollout::policySet).orElse(0L);
         return Policies.global(state, policySet);
     }
 
@@ -277,20 +284,16 @@ public final class RollbackVoteDecisions {
         }
         story.add(new Event.RollbackVoteSettled(rollbackVote.id(), count.result(), count.counts()));
         Cause tally = count.counts().cause();
-        Optional<Rollout> rollout = story.state().get(Table.ROLLOUTS, rollbackVote.rollout().value());
-        if (count.result() == RollbackVote.Result.ROLLBACK && rollout.isPresent()) {
-            rollBack(story, rollout.get(), rollbackVote, silent, tally);
+        if (count.result() == RollbackVote.Result.ROLLBACK) {
+            rollBack(story, story.rollout(rollbackVote.rollout()), rollbackVote, silent, tally);
         } else if (count.result() == RollbackVote.Result.UNDECIDED) {
-            toPerson(story, rollbackVote, rollout, new Cause.Voted(rollbackVote.id(), tally, false));
+            toPerson(story, rollbackVote, new Cause.Voted(rollbackVote.id(), tally, false));
         }
     }
 
-    private static void toPerson(PendingEvents story, RollbackVote rollbackVote, Optional<Rollout> rollout,
-            Cause cause) {
-        List<String> people = rollbackVote.calledBy().map(List::of).or(() -> rollout.map(Rollout::requesters))
-                .orElse(List.of());
-        story.add(Pauses.paused(story.state(), rollbackVote.rollout(),
-                cause.and(new Cause.ResumeOrAbort(rollbackVote.rollout(), people))));
+    private static void toPerson(PendingEvents story, RollbackVote vote, Cause cause) {
+        List<String> people = vote.calledBy().map(List::of).orElse(story.rollout(vote.rollout()).requesters());
+        Lifecycle.pause(story, vote.rollout(), cause.and(new Cause.ResumeOrAbort(vote.rollout(), people)));
     }
 
     /** The regions for which the result of a vote for rollback holds. */
@@ -322,7 +325,7 @@ public final class RollbackVoteDecisions {
             Cause tally) {
         Predicate<Region> concerned = concerned(story.state(), rollbackVote, silent);
         if (rollout.scope().stream().noneMatch(concerned)) {
-            toPerson(story, rollbackVote, Optional.of(rollout),
+            toPerson(story, rollbackVote,
                     new Cause.VotedWithoutEffect(rollbackVote.id(), tally, false));
             return;
         }
@@ -349,17 +352,15 @@ public final class RollbackVoteDecisions {
         if (!slower && rules(story.state(), rollbackVote).abortScope() == GlobalPolicy.AbortScope.FLEET) {
             story.add(new Event.VersionQuarantined(rollbackVote.model(), rollbackVote.version(), cause));
         }
-        if (goesOnUntouched(story.state(), rollout, concerned)) {
-            toPerson(story, rollbackVote, Optional.of(rollout),
+        if (goesOnUntouched(state, story.rollout(rollout.id()), concerned)) {
+            toPerson(story, rollbackVote,
                     new Cause.VotedWithoutEffect(rollbackVote.id(), tally, true));
         }
     }
 
     private static boolean goesOnUntouched(RegistryState state, Rollout rollout, Predicate<Region> concerned) {
-        Rollout.State now = state.get(Table.ROLLOUTS, rollout.id().value()).orElseThrow().state();
-        return now.analysed()
-                && rollout.scope().stream().filter(concerned)
-                        .allMatch(r -> state.get(Table.REGIONS, r.value()).map(RegionRecord::absent).orElse(true));
+        return rollout.state().analysed()
+                && rollout.scope().stream().filter(concerned).noneMatch(region -> Presence.present(state, region));
     }
 
     /** Whether critical metrics do harm in another region than the one that opened the vote and said which failed there. */

@@ -13,6 +13,7 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Presence;
+import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.standing.Copies;
 import io.althing.registry.rules.standing.Dependencies;
@@ -69,7 +70,7 @@ public final class SegmentRollbacks {
     /** Where the main model has left a quarantined version, since one region's verdict may move only that region; empty if nowhere. */
     private static Optional<List<Region>> without(RegistryState state, Leaving leaving) {
         List<Region> all = Presence.all(state);
-        List<Region> rid = all.stream().filter(region -> state.get(Table.TARGETS, Table.key(leaving.model(), region))
+        List<Region> rid = all.stream().filter(region -> Targets.of(state, leaving.model(), region)
                 .filter(target -> leaving.version().filter(target::names).isPresent()).isEmpty()).toList();
         return Optional.of(rid).filter(some -> !some.isEmpty()).map(some -> some.equals(all) ? List.of() : some);
     }
@@ -83,7 +84,7 @@ public final class SegmentRollbacks {
             } else if (event instanceof Event.ModelRolledBack e && !e.regions().isEmpty()) {
                 left.merge(new Leaving(e.model(), Optional.of(e.version())), e.regions(), SegmentRollbacks::both);
             } else if (event instanceof Event.RegionRolledBack e && e.watching()) {
-                state.get(Table.ROLLOUTS, e.rollout().value()).ifPresent(r -> left
+                Rollouts.of(state, e.rollout()).ifPresent(r -> left
                         .merge(new Leaving(r.model(), Optional.of(r.version())), List.of(e.region()),
                                 SegmentRollbacks::both));
             } else if (event instanceof Event.TargetChanged e && e.stable().isEmpty()) {

@@ -13,7 +13,6 @@ import io.althing.registry.command.Outcome;
 import io.althing.registry.rules.core.Deadlines;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
-import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.Place;
@@ -28,10 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Derives what follows from the regions' parts in a rollout: their targets, and the rollout's state. Only this class changes a target. */
+/** Derives what follows from the regions' parts in a rollout: their targets, and after each command the rollout's moves. Only this class changes a target. */
 public final class Settlement {
     private Settlement() {}
 
@@ -68,24 +66,6 @@ public final class Settlement {
         targets(story, rollout.model(), Map.of(part.region(), Optional.of(rollout.version())), new Cause.Promoted());
     }
 
-    /**
-     * Ends a rollout that all its regions have left. It is rolled back, so that their confirmations are awaited. It is aborted if it has none to
-     * await: it was never approved and no person takes its version back, it waits beside another, or its version stays for want of another.
-     */
-    static void end(PendingEvents story, RolloutId id, Cause cause) {
-        RegistryState state = story.state();
-        Rollout rollout = state.get(Table.ROLLOUTS, id.value()).orElseThrow();
-        boolean atOnce = Terms.of(cause).end() == Terms.End.AT_ONCE;
-        boolean open = Rollouts.runs(rollout) || (atOnce && rollout.state() == Rollout.State.ROLLING_BACK);
-        if (open && Rollouts.allLeft(state, rollout) && (atOnce || !Rollouts.voting(state, rollout))) {
-            closeRollbackVote(state, rollout, cause).ifPresent(story::add);
-            boolean nobody = atOnce
-                    ? Rollouts.isBeside(state, rollout) || cause.parts().anyMatch(Cause.Kept.class::isInstance)
-                    : rollout.state() == Rollout.State.AWAITING_APPROVAL;
-            story.addAll(moved(rollout, nobody ? Rollout.State.ABORTED : Rollout.State.ROLLING_BACK, cause));
-        }
-    }
-
     /** Runs after each command: the outcome, and after what it accepted the moves of the rollouts concerned. */
     public static Outcome settle(DecisionContext context, Outcome outcome) {
         return switch (outcome) {
@@ -107,21 +87,22 @@ public final class Settlement {
         }
         var story = new PendingEvents(context);
         story.addAll(events);
-        for (RolloutId id : concerned) {
-            Stranded.beforeApproval(story, id, events);
-            List<Event> next = next(story.state(), id);
-            while (!next.isEmpty()) {
-                story.addAll(next);
-                next = next(story.state(), id);
-            }
-            context.state().get(Table.ROLLOUTS, id.value()).filter(before -> before.state().analysed())
-                    .flatMap(_ -> story.state().get(Table.ROLLOUTS, id.value()))
-                    .filter(after -> !after.state().analysed())
-                    .ifPresent(ended -> Verdicts.atEnd(story, context.actor(), ended));
-            Recoveries.withoutVerdict(context.state(), story.state(), id).ifPresent(story::add);
-            ReportDeadlines.awaits(story.state(), id, events).ifPresent(story::add);
-        }
+        concerned.stream().filter(id -> Rollouts.of(story.state(), id).isPresent())
+                .forEach(id -> settle(story, context, id, events));
         return story.accepted();
+    }
+
+    /** @param events those of the command itself */
+    private static void settle(PendingEvents story, DecisionContext context, RolloutId id, List<Event> events) {
+        Stranded.beforeApproval(story, id, events);
+        story.addWhileAny(() -> Lifecycle.next(story.state(), story.rollout(id)));
+        Rollouts.of(context.state(), id).ifPresent(before -> {
+            if (before.state().analysed() && !story.rollout(id).state().analysed()) {
+                Verdicts.atEnd(story, context.actor(), story.rollout(id));
+            }
+            Lifecycle.withoutVerdict(story, context.state(), before);
+        });
+        ReportDeadlines.awaits(story.state(), id, events).ifPresent(story::add);
     }
 
     private static Stream<RolloutId> concerned(RegistryState state, Event event) {
@@ -141,91 +122,6 @@ public final class Settlement {
         };
     }
 
-    static List<Event> next(RegistryState state, RolloutId id) {
-        Optional<Rollout> found = state.get(Table.ROLLOUTS, id.value());
-        if (found.isEmpty()) {
-            return List.of();
-        }
-        Rollout rollout = found.get();
-        List<RegionRollout> parts = Rollouts.parts(state, rollout);
-        return switch (rollout.state()) {
-            case RUNNING, MONITORING -> done(state, rollout, parts);
-            case ROLLING_BACK -> Targets.unconfirmed(state, rollout).isEmpty()
-                    ? moved(rollout, Rollout.State.ROLLED_BACK, new Cause.RollbackConfirmed().and(rollout.cause()))
-                    : List.of();
-            case ROLLED_BACK, SUCCEEDED, SUCCEEDED_PARTLY, ABORTED -> Recoveries.verdict(state, rollout, parts);
-            case PAUSED -> back(parts).size() == parts.size() && !Rollouts.voting(state, rollout)
-                    ? moved(rollout, Rollout.State.ROLLING_BACK, parts.getLast().cause())
-                    : List.of();
-            case AWAITING_APPROVAL, RECOVERED, ESCALATED -> List.of();
-        };
-    }
-
-    static List<Event> moved(Rollout rollout, Rollout.State to, Cause cause) {
-        return List.of(new Event.RolloutMoved(rollout.id(), to, cause));
-    }
-
-    /** Success is what regions confirmed, not what was decided. */
-    private static List<Event> done(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        if (Rollouts.voting(state, rollout)) {
-            return List.of();
-        }
-        if (parts.stream().anyMatch(RegionRollout::open)) {
-            return Stranded.next(state, rollout, parts);
-        }
-        List<RegionRollout> back = back(parts);
-        if (back.size() == parts.size()) {
-            return moved(rollout, Rollout.State.ROLLING_BACK, back.getLast().cause());
-        }
-        if (!ReportDeadlines.awaited(state, rollout, parts).isEmpty()) {
-            return List.of();
-        }
-        if (monitored(parts)) {
-            return rollout.state() == Rollout.State.MONITORING
-                    ? List.of()
-                    : moved(rollout, Rollout.State.MONITORING, new Cause.HasAllTraffic(rollout.version()));
-        }
-        List<Region> silent = Targets.unconfirmed(state, rollout).stream()
-                .filter(r -> back.stream().noneMatch(p -> p.region().equals(r))).toList();
-        if (!silent.isEmpty()) {
-            return moved(rollout,
-                    silent.size() + back.size() < parts.size()
-                            ? Rollout.State.SUCCEEDED_PARTLY
-                            : Rollout.State.ESCALATED,
-                    new Cause.FellSilent(silent).and(back.stream().map(RegionRollout::cause).toList()));
-        }
-        if (!back.isEmpty()) {
-            return moved(rollout, Rollout.State.SUCCEEDED_PARTLY, partly(state, rollout, back));
-        }
-        List<Region> held = Presence.all(state).stream()
-                .filter(r -> !rollout.scope().contains(r) && !Presence.takesPart(state, r)).toList();
-        return moved(rollout, Rollout.State.SUCCEEDED, new Cause.Confirmed(rollout.version(), held));
-    }
-
-    /** Why a rollout succeeded partly. A region that left it may serve its version, as a rollback target or from an earlier rollout. */
-    public static Cause partly(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
-        Predicate<Cause.Left> serves = left -> state.get(Table.TARGETS, Table.key(rollout.model(), left.region()))
-                .filter(target -> target.serving(rollout.version())).isPresent();
-        List<Cause.Left> left = parts.stream().map(part -> new Cause.Left(part.region(), part.cause())).toList();
-        return new Cause.Partly(rollout.version(), left.stream().filter(serves.negate()).toList(),
-                left.stream().filter(serves).toList());
-    }
-
-    public static List<RegionRollout> back(List<RegionRollout> parts) {
-        return parts.stream().filter(RegionRollout::left).toList();
-    }
-
-    static boolean monitored(List<RegionRollout> parts) {
-        return parts.stream().anyMatch(RegionRollout::monitoring);
-    }
-
-    static Optional<Event> closeRollbackVote(RegistryState state, Rollout rollout, Cause cause) {
-        return rollout.rollbackVote().flatMap(b -> state.get(Table.ROLLBACK_VOTES, b.value()))
-                .filter(b -> b.result() == RollbackVote.Result.OPEN)
-                .map(b -> new Event.RollbackVoteSettled(b.id(), RollbackVote.Result.UNDECIDED,
-                        new RollbackVote.Counts(0, 0, 0, b.voters().size(), 0, Optional.empty(), cause)));
-    }
-
     /**
      * Rollouts that waited for a report of the region that the events make absent, even if it had left them. They may end now, as many as a tick
      * would end; the others do at their deadlines.
@@ -233,7 +129,7 @@ public final class Settlement {
     static List<RolloutId> waitedForAbsent(RegistryState before, List<Event> events) {
         return events.stream().filter(Event.RegionAbsent.class::isInstance).map(Event.RegionAbsent.class::cast)
                 .flatMap(absent -> before.all(Table.LATEST_ROLLOUTS, "").stream()
-                        .flatMap(latest -> before.get(Table.ROLLOUTS, latest.rollout().value()).stream())
+                        .flatMap(latest -> Rollouts.of(before, latest.rollout()).stream())
                         .filter(r -> r.state().analysed()
                                 && ReportDeadlines.silent(before, r).contains(absent.region())))
                 .map(Rollout::id).limit(Deadlines.AT_ONCE).toList();

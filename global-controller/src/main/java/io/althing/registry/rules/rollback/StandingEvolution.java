@@ -2,7 +2,6 @@ package io.althing.registry.rules.rollback;
 
 import io.althing.registry.CanaryShare;
 import io.althing.registry.RegionRollout;
-import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.Served;
@@ -14,6 +13,7 @@ import io.althing.registry.region.Applied;
 import io.althing.registry.rules.core.Draft;
 import io.althing.registry.rules.core.Leftovers;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.Place;
 import io.althing.registry.rules.standing.Dependencies;
 import io.althing.registry.rules.standing.Standings;
@@ -30,12 +30,15 @@ import java.util.stream.Stream;
 
 /** Which events change a version's {@link Standing} in a region. */
 public final class StandingEvolution {
+    /** So many versions of a model are remembered as served in a region. */
+    private static final int MOST_SERVED = 100;
+
     private StandingEvolution() {}
 
     /** Runs before the target changes: the versions that it stops naming get the mark of the cause's {@link Terms}. */
     public static void leaving(Draft draft, Event.TargetChanged e) {
         if (Terms.of(e.cause()).mark() == Terms.Mark.WITHDRAWN) {
-            draft.get(Table.TARGETS, Table.key(e.model(), e.region())).ifPresent(before -> {
+            Targets.of(draft, e.model(), e.region()).ifPresent(before -> {
                 ServingTarget after = before.aimed(e.stable(), e.canary(), before.index());
                 Stream.concat(before.stable().stream(), before.canary().map(CanaryShare::version).stream())
                         .filter(version -> !after.names(version))
@@ -64,7 +67,7 @@ public final class StandingEvolution {
             case Event.RegionCannotServe e when !outage(draft, e) ->
                 Standings.withdraw(draft, e.model(), e.version(), List.of(e.region()));
             case Event.RollbackVoteSettled e -> draft.get(Table.ROLLBACK_VOTES, e.rollbackVote().value())
-                    .filter(vote -> draft.get(Table.ROLLOUTS, vote.rollout().value())
+                    .filter(vote -> Rollouts.of(draft, vote.rollout())
                             .filter(r -> WellServed.onlySlower(draft, r)).isEmpty())
                     .ifPresent(vote -> {
                         List<Region> barred = RollbackVoteDecisions.barred(draft, vote);
@@ -72,8 +75,8 @@ public final class StandingEvolution {
                         Leftovers.stopped(draft, vote.model(), vote.version(), barred);
                     });
             case Event.RolloutMoved e when e.state() == Rollout.State.ABORTED ->
-                draft.get(Table.ROLLOUTS, e.rollout().value())
-                        .filter(r -> !ended(draft, r) && !expired(draft, r)).ifPresent(r -> aborted(draft, r));
+                Rollouts.of(draft, e.rollout())
+                        .ifPresent(r -> aborted(draft, r));
             // one that quarantines the version needs no more, and lifting the quarantine undoes it
             case Event.ModelRolledBack e when draft.get(Table.VERSIONS, Table.key(e.model(), e.version()))
                     .filter(v -> v.quarantineCause().isPresent() && v.revision() == at.index()).isEmpty() -> {
@@ -95,38 +98,18 @@ public final class StandingEvolution {
                         List.of(region)));
     }
 
-    /** Whether the rollout has just ended because its last region departed before it began. That is nobody's word against the version. */
-    static boolean ended(RegistryState state, Rollout rollout) {
-        return Rollouts.parts(state, rollout).stream()
-                .anyMatch(part -> !part.begun() && part.revision() == rollout.revision()
-                        && Rollouts.excused(state, part));
-    }
-
-    /** So many versions of a model are remembered as served in a region. */
-    static final int MOST_SERVED = 100;
-
-    /** Whether the rollout ended for want of approvals: whoever aborts or rejects one takes every region out of it. */
-    private static boolean expired(Draft draft, Rollout rollout) {
-        return Rollouts.parts(draft, rollout).stream().anyMatch(RegionRollout::waiting);
-    }
-
-    /** People stopped the version: regions do not return to it, but for those in which it had served well before. */
+    /** Regions that got the version by the rollout do not return to it, unless it had served well there before. */
     private static void aborted(Draft draft, Rollout rollout) {
-        Leftovers.stopped(draft, rollout.model(), rollout.version(), Rollouts.parts(draft, rollout).stream()
-                .filter(p -> p.begun() && !p.had(rollout.version()))
-                .map(RegionRollout::region).toList());
-        Standings.withdraw(draft, rollout.model(), rollout.version(), Rollouts.parts(draft, rollout).stream()
-                .filter(p -> !p.had(rollout.version())
-                        || !p.begun())
-                .filter(p -> !keeps(draft, rollout, p) && !WellServed.before(draft, rollout, p.region()))
-                .filter(p -> p.begun() || (p.left()
-                        && besides(draft, rollout.model(), p.region(), rollout.version())))
-                .map(RegionRollout::region).toList());
+        Predicate<RegionRollout> brought = part -> part.begun() && !part.had(rollout.version());
+        Leftovers.stopped(draft, rollout.model(), rollout.version(), Rollouts.regions(draft, rollout, brought));
+        Standings.withdraw(draft, rollout.model(), rollout.version(), Rollouts.regions(draft, rollout,
+                brought.and(
+                        part -> !keeps(draft, rollout, part) && !WellServed.before(draft, rollout, part.region()))));
     }
 
     /** Whether the region has to serve the version on, for want of another. */
     private static boolean keeps(Draft draft, Rollout rollout, RegionRollout part) {
-        return draft.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+        return Targets.of(draft, rollout.model(), part.region())
                 .filter(t -> t.stable().equals(Optional.of(rollout.version()))).isPresent();
     }
 
@@ -145,7 +128,7 @@ public final class StandingEvolution {
     /** Whether the region has confirmed the version as its stable one, and no running rollout brought it there. */
     private static boolean outage(Draft draft, Event.RegionCannotServe e) {
         Optional<VersionId> version = Optional.of(e.version());
-        return draft.get(Table.TARGETS, Table.key(e.model(), e.region())).filter(t -> t.stable().equals(version))
+        return Targets.of(draft, e.model(), e.region()).filter(t -> t.stable().equals(version))
                 .flatMap(ServingTarget::actual).flatMap(ServingTarget.Actual::stable).equals(version)
                 && Rollouts.running(draft, e.model()).filter(r -> r.version().equals(e.version()))
                         .filter(r -> !Rollouts.hasFromEarlier(draft, r, e.region())).isEmpty();
@@ -175,16 +158,4 @@ public final class StandingEvolution {
         }
     }
 
-    /** Whether the region has a way back from what it serves that is not that version. Nothing replaces a micro-version's base. */
-    static boolean besides(RegistryState state, ModelName model, Region region, VersionId version) {
-        return state.get(Table.TARGETS, Table.key(model, region)).stream()
-                .flatMap(t -> Standings.served(state, t).stream().map(Served::version).filter(v -> !t.names(v)))
-                .anyMatch(v -> !v.equals(version) && Standings.sound(state, model, v))
-                && !isBaseOfServed(state, model, region, version);
-    }
-
-    private static boolean isBaseOfServed(RegistryState state, ModelName model, Region region, VersionId version) {
-        return state.get(Table.TARGETS, Table.key(model, region)).flatMap(ServingTarget::stable)
-                .flatMap(stable -> Dependencies.base(state, model, stable)).equals(Optional.of(version));
-    }
 }

@@ -58,14 +58,14 @@ public final class StopServing {
         running.ifPresent(r -> Withdrawals.takeOut(story, r, Targets.asked(command.regions()), cause));
         Settlement.targets(story, command.model(),
                 serving.stream().collect(Collectors.toMap(region -> region, _ -> Optional.empty())), cause);
-        running.ifPresent(r -> Settlement.end(story, r.id(), cause));
+        running.ifPresent(r -> Lifecycle.endIfAllLeft(story, r.id(), cause));
         next.ifPresent(r -> Withdrawals.leave(story, r, regions::contains, cause));
-        Recoveries.stopped(story, command.model());
+        Lifecycle.stopWatching(story, command.model());
         return story.accepted();
     }
 
     private static Cause unconfirmed(DecisionContext context, Command.StopServing command) {
-        List<ServingTarget> targets = Targets.in(context.state().all(Table.TARGETS, command.model() + "/"),
+        List<ServingTarget> targets = Targets.in(Targets.all(context.state(), command.model()),
                 command.regions());
         return Advice.clauses(Unconfirmed.by(targets.stream().filter(t -> !t.confirmed()).toList()),
                 RollCalls.silent(context.state(), targets, command.model().value()));

@@ -24,9 +24,9 @@ public final class Stranded {
     private Stranded() {}
 
     /** The first such region leaves. What other regions serve may still change before an approval. */
-    static List<Event> next(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
+    static Optional<Event> next(RegistryState state, Rollout rollout, List<RegionRollout> parts) {
         List<RegionRollout> judges = parts.stream().filter(p -> !p.unjudged(rollout.version())).toList();
-        List<Region> back = Settlement.back(parts).stream().map(RegionRollout::region).toList();
+        List<Region> back = Rollouts.regions(state, rollout, RegionRollout::left);
         boolean refused = !judges.isEmpty() && judges.stream().allMatch(p -> back.contains(p.region()));
         boolean begun = rollout.state() != Rollout.State.AWAITING_APPROVAL;
         for (RegionRollout part : parts.stream().filter(RegionRollout::waiting).toList()) {
@@ -41,27 +41,24 @@ public final class Stranded {
                             .or(() -> StartGates.withdrawn(state, rollout, part, gates.requires())
                                     .filter(gone -> begun));
             if (why.isPresent()) {
-                return List.of(Rollouts.left(part, why.get()));
+                return Optional.of(Rollouts.left(part, why.get()));
             }
         }
-        return List.of();
+        return Optional.empty();
     }
 
     /** They leave together with a region that a person takes out of a request. */
     static void beforeApproval(PendingEvents story, RolloutId id, List<Event> events) {
-        if (events.stream()
-                .noneMatch(e -> e instanceof Event.ModelRolledBack || e instanceof Event.ServingStopped)) {
+        Rollout rollout = story.rollout(id);
+        if (rollout.state() != Rollout.State.AWAITING_APPROVAL
+                || events.stream()
+                        .noneMatch(e -> e instanceof Event.ModelRolledBack || e instanceof Event.ServingStopped)) {
             return;
         }
         events.stream().filter(Event.RegionRolledBack.class::isInstance).map(Event.RegionRolledBack.class::cast)
-                .filter(left -> left.rollout().equals(id)).findFirst()
-                .ifPresent(left -> story.state().get(Table.ROLLOUTS, id.value())
-                        .filter(rollout -> rollout.state() == Rollout.State.AWAITING_APPROVAL).ifPresent(rollout -> {
-                            if (allLeave(story, rollout)) {
-                                story.add(new Event.RolloutMoved(id, Rollout.State.ABORTED,
-                                        new Cause.NoneCanBegin(left.region(), left.cause())));
-                            }
-                        }));
+                .filter(left -> left.rollout().equals(id)).findFirst().filter(_ -> allLeave(story, rollout))
+                .ifPresent(left -> story
+                        .add(Lifecycle.abort(rollout, new Cause.NoneCanBegin(left.region(), left.cause()))));
     }
 
     /** Why the rollout, which the story has just approved, would end the one before and then take no step. */
@@ -79,13 +76,7 @@ public final class Stranded {
     }
 
     private static boolean allLeave(PendingEvents story, Rollout rollout) {
-        while (true) {
-            List<RegionRollout> parts = Rollouts.parts(story.state(), rollout);
-            List<Event> leaving = next(story.state(), rollout, parts);
-            if (leaving.isEmpty()) {
-                return Settlement.back(parts).size() == parts.size();
-            }
-            story.addAll(leaving);
-        }
+        story.addWhileAny(() -> next(story.state(), rollout, Rollouts.parts(story.state(), rollout)));
+        return Rollouts.allLeft(story.state(), rollout);
     }
 }

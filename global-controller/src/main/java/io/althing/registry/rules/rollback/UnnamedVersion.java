@@ -114,7 +114,7 @@ final class UnnamedVersion {
     private static boolean setByRollback(RegistryState state, ServingTarget target) {
         return state.get(Table.MODELS, target.model().value()).filter(m -> m.revision() == target.index()).isPresent()
                 || Rollouts.latest(state, target.model())
-                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
+                        .flatMap(r -> Rollouts.part(state, r, target.region()))
                         .filter(p -> p.left() && p.revision() == target.index()
                                 && !p.previous().equals(target.stable()))
                         .isPresent();

@@ -1,7 +1,6 @@
 package io.althing.registry.rules.rollback;
 
 import io.althing.registry.Index;
-import io.althing.registry.ModelVersion;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.ServingTarget;
@@ -22,13 +21,14 @@ final class Unserved {
 
     /** Whether a person names such a version, and it could come back. */
     static boolean named(RegistryState state, Command.RollbackModel command, VersionId version) {
-        return command.version().isPresent() && (!command.regions().isEmpty() || !quarantined(state, command, version))
+        return command.version().isPresent()
+                && (!command.regions().isEmpty() || !Standings.quarantined(state, command.model(), version))
                 && regions(state, command, version).findAny().isPresent();
     }
 
     /** The regions asked for that would return to the version; without any, those that had it {@link #formerly}. */
     static Stream<Region> regions(RegistryState state, Command.RollbackModel command, VersionId version) {
-        List<Region> returning = Targets.in(state.all(Table.TARGETS, command.model() + "/"), command.regions()).stream()
+        List<Region> returning = Targets.in(Targets.all(state, command.model()), command.regions()).stream()
                 .filter(t -> !t.names(version)
                         && Standings.served(state, t).stream().anyMatch(s -> s.version().equals(version)))
                 .map(ServingTarget::region).toList();
@@ -37,10 +37,11 @@ final class Unserved {
 
     /** The regions whose stable version or canary it was, if no region has it now and the command would quarantine it. */
     static Stream<Region> formerly(RegistryState state, Command.RollbackModel command, VersionId version) {
-        List<ServingTarget> targets = state.all(Table.TARGETS, command.model() + "/");
+        List<ServingTarget> targets = Targets.all(state, command.model());
         boolean open = command.regions().isEmpty()
                 && command.to().isEmpty()
-                && !quarantined(state, command, version) && targets.stream().noneMatch(target -> target.names(version));
+                && !Standings.quarantined(state, command.model(), version)
+                && targets.stream().noneMatch(target -> target.names(version));
         if (!open) {
             return Stream.empty();
         }
@@ -64,8 +65,4 @@ final class Unserved {
                 .map(RegionRollout::region);
     }
 
-    private static boolean quarantined(RegistryState state, Command.RollbackModel command, VersionId version) {
-        return state.get(Table.VERSIONS, Table.key(command.model(), version)).flatMap(ModelVersion::quarantineCause)
-                .isPresent();
-    }
 }

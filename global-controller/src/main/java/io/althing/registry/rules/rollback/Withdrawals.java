@@ -77,8 +77,9 @@ public final class Withdrawals {
         own.filter(rollout -> terms.end() != Terms.End.LATER
                 && (Rollouts.runs(rollout) || (hurried && rollout.state() == Rollout.State.ROLLING_BACK)))
                 .ifPresent(
-                        rollout -> Settlement.end(story, rollout.id(), withdrawal.cause().and(kept(rollout, keeping))));
-        other.ifPresent(rollout -> Settlement.end(story, rollout.id(), withdrawal.forOthers()));
+                        rollout -> Lifecycle.endIfAllLeft(story, rollout.id(),
+                                withdrawal.cause().and(kept(rollout, keeping))));
+        other.ifPresent(rollout -> Lifecycle.endIfAllLeft(story, rollout.id(), withdrawal.forOthers()));
         Rollouts.beside(state, withdrawal.model()).ifPresent(next -> leaveRequest(story, next, withdrawal, moves));
     }
 
@@ -255,7 +256,7 @@ public final class Withdrawals {
                 .filter(part -> regions.test(part.region()) && Rollouts.leaving(story.state(), rollout.model(), part))
                 .toList();
         slow.forEach(part -> story.add(new Event.RegionRolledBack(rollout.id(), part.region(),
-                part.recovery() == RegionRollout.Recovery.WATCHING, false, part.lastCheck(), cause)));
+                part.watching(), false, part.lastCheck(), cause)));
         return !slow.isEmpty();
     }
 
@@ -268,7 +269,7 @@ public final class Withdrawals {
     /** Regions that the rollout has given nothing leave it; without any others it ends. */
     public static void leave(PendingEvents story, Rollout rollout, Predicate<Region> which, Cause cause) {
         takeOut(story, rollout, which, cause);
-        Settlement.end(story, rollout.id(), cause);
+        Lifecycle.endIfAllLeft(story, rollout.id(), cause);
     }
 
     /** Those of the regions that are still in the rollout leave it; nobody watches their users. */

@@ -5,7 +5,6 @@ import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rejection;
 import io.althing.registry.Rollout;
-import io.althing.registry.Table;
 import io.althing.registry.Urgency;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
@@ -19,6 +18,7 @@ import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.gate.ApprovalCount;
 import io.althing.registry.rules.gate.RolloutLimit;
 import io.althing.registry.rules.gate.StartGates;
+import io.althing.registry.rules.rollback.Lifecycle;
 import io.althing.registry.rules.rollback.Stranded;
 import io.althing.registry.rules.rollback.Withdrawals;
 import io.althing.registry.values.Actor;
@@ -46,7 +46,7 @@ public final class Approvals {
     }
 
     public static Outcome approve(DecisionContext context, Command.ApproveRollout command) {
-        Optional<Rollout> found = context.state().get(Table.ROLLOUTS, command.rollout().value());
+        Optional<Rollout> found = Rollouts.of(context.state(), command.rollout());
         if (found.isEmpty()) {
             return DecisionContext.noSuch("rollout", command.rollout());
         }
@@ -105,7 +105,7 @@ public final class Approvals {
     private static Outcome approved(DecisionContext context, Command.ApproveRollout command, Rollout rollout) {
         var story = new PendingEvents(context);
         story.add(new Event.RolloutApproved(rollout.id(), approval(context, rollout, command.comment())));
-        boolean enough = story.state().get(Table.ROLLOUTS, rollout.id().value())
+        boolean enough = Rollouts.of(story.state(), rollout.id())
                 .filter(r -> ApprovalCount.enough(story.state(), r)).isPresent();
         if (!enough) {
             return story.accepted();
@@ -128,9 +128,9 @@ public final class Approvals {
 
     /** What the last approval brings about. */
     static void start(PendingEvents story, DecisionContext context, Rollout rollout) {
-        RolloutReplacement.begin(story, context, rollout.model(), rollout.id());
+        RolloutReplacement.begin(story, rollout.model(), rollout.id());
         story.add(
-                new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING, new Cause.Approved(context.actor().id())));
+                Lifecycle.run(rollout, new Cause.Approved(context.actor().id())));
     }
 
     /**
@@ -158,9 +158,9 @@ public final class Approvals {
 
     /** Ends a rollout that still waits for approvals. */
     public static List<Event> atDeadline(DecisionContext context, RolloutId id) {
-        return context.state().get(Table.ROLLOUTS, id.value())
+        return Rollouts.of(context.state(), id)
                 .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).<List<Event>>map(
-                        rollout -> List.of(new Event.RolloutMoved(id, Rollout.State.ABORTED,
+                        rollout -> List.of(Lifecycle.abort(rollout,
                                 new Cause.NotApproved(rollout.approvals().size(),
                                         rollout.approvals().size()
                                                 + ApprovalCount.awaited(context.state(), rollout).values().stream()

@@ -4,26 +4,22 @@ import io.althing.registry.Cause;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.ServingTarget;
-import io.althing.registry.Table;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.policy.Finding;
-import io.althing.registry.policy.GlobalPolicy;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
-import io.althing.registry.rules.gate.Pauses;
 import io.althing.registry.rules.policy.Place;
-import io.althing.registry.rules.policy.Policies;
+import io.althing.registry.rules.rollback.Lifecycle;
 import io.althing.registry.rules.rollback.RollbackVoteDecisions;
 import io.althing.registry.rules.rollback.Withdrawal;
 import io.althing.registry.rules.rollback.Withdrawals;
-import io.althing.registry.values.Region;
-import io.althing.registry.values.RollbackVoteId;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,14 +28,11 @@ public final class Findings {
     private Findings() {}
 
     public static Outcome report(DecisionContext context, Command.ReportFinding command) {
-        Optional<Place> found = Place.of(context.state(), command.rollout(), command.region());
-        if (found.isEmpty()) {
-            return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
-        }
-        if (!context.signedBy(command.region(), command)) {
-            return DecisionContext.badSignature(command.region(), "finding");
-        }
-        Place place = found.get();
+        return Place.signed(context, command.rollout(), command.region(), "finding",
+                place -> report(context, command, place));
+    }
+
+    private static Outcome report(DecisionContext context, Command.ReportFinding command, Place place) {
         boolean beforehand = command.finding() == Finding.VALID || command.finding() == Finding.INVALID;
         boolean timely = beforehand
                 ? place.part().waiting() && !place.part().validated()
@@ -63,7 +56,7 @@ public final class Findings {
         RegionRollout part = place.part();
         return context.agreed() - part.stepSince() >= untilQuestion(place) / 2
                 || (part.monitoring()
-                        && context.state().get(Table.TARGETS, Table.key(place.rollout().model(), part.region()))
+                        && Targets.of(context.state(), place.rollout().model(), part.region())
                                 .filter(ServingTarget::confirmed).isPresent());
     }
 
@@ -78,8 +71,7 @@ public final class Findings {
         RegionRollout part = place.part();
         return part.findings().contains(Finding.INCONCLUSIVE)
                 && place.policy().analysis().onInconclusive() == RegionPolicy.OnInconclusive.PAUSE
-                && (part.phase() == RegionRollout.Phase.CANARY
-                        || part.compares())
+                && part.compares()
                 && part.passed() < part.step();
     }
 
@@ -194,7 +186,7 @@ public final class Findings {
     /** The region asks again only about a signal that lasts, so the reason of the pause names it now. */
     private static Outcome postpone(DecisionContext context, Command.ReportFinding command, Cause what) {
         PendingEvents story = found(context, command, Event.FindingEffect.POSTPONED);
-        story.add(Pauses.paused(context.state(), command.rollout(), what));
+        Lifecycle.pause(story, command.rollout(), what);
         return story.accepted();
     }
 
@@ -209,10 +201,7 @@ public final class Findings {
             return DecisionContext.notNow("paused", RolloutRefusal.PAUSED_OTHERWISE, rollout.id(), rollout.cause());
         }
         PendingEvents story = found(context, command, effect);
-        if (rollout.state() == Rollout.State.RUNNING
-                || rollout.state() == Rollout.State.MONITORING) {
-            story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.PAUSED, cause));
-        }
+        Lifecycle.pause(story, rollout.id(), cause);
         return story.accepted();
     }
 
@@ -221,12 +210,7 @@ public final class Findings {
         PendingEvents story = found(context, command, Event.FindingEffect.NONE);
         Rollout rollout = place.rollout();
         if (!Rollouts.voting(context.state(), rollout)) {
-            List<Region> voters = RollbackVoteDecisions.voters(context, rollout);
-            GlobalPolicy.RollbackVoteRules rules = Policies.global(context.state(), rollout.policySet()).rollbackVote();
-            story.add(new Event.RollbackVoteOpened(RollbackVoteId.of(rollout.id(), context.at().index()), rollout.id(),
-                    Optional.of(command.region()), voters,
-                    context.agreed() + rules.deadlineMillis(), Optional.empty(), false, Optional.empty(),
-                    Optional.empty(), Optional.empty()));
+            story.add(RollbackVoteDecisions.asked(context, rollout, Optional.of(command.region()), Optional.empty()));
         }
         return story.accepted();
     }

@@ -1,6 +1,5 @@
 package io.althing.registry.rules.rollout;
 
-import io.althing.registry.Part;
 import io.althing.registry.Question;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegionRollout.Phase;
@@ -14,10 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All changes of a region's {@link Part} in a rollout, and of what is noted beside it. Only this class writes the flat {@link RegionRollout}. */
+/** All changes of a region's part in a rollout. Only this class writes a {@link RegionRollout} that has begun. */
 final class PartEvolution {
     private final RegionRollout was;
-    private Part state;
+    private Phase phase;
+    private Optional<Event.RegionAdvanced> step = Optional.empty();
+    private Optional<Event.RegionRolledBack> left = Optional.empty();
+    private Recovery recovery;
+    private boolean validated;
     private Optional<VersionId> previous;
     private List<Finding> findings;
     private int passed;
@@ -29,7 +32,9 @@ final class PartEvolution {
 
     private PartEvolution(RegionRollout was) {
         this.was = was;
-        state = was.state();
+        phase = was.phase();
+        recovery = was.recovery();
+        validated = was.validated();
         previous = was.previous();
         findings = was.findings();
         passed = was.passed();
@@ -49,27 +54,22 @@ final class PartEvolution {
     private boolean take(RegistryState before, Event event) {
         switch (event) {
             case Event.RegionAdvanced e -> {
-                var step = new Part.Step(e.step(), e.weightBasisPoints(), e.agreedMillis());
-                state = switch (e.phase()) {
-                    case MONITORING -> new Part.Monitoring(step);
-                    case PROMOTED -> new Part.Promoted(step);
-                    default -> new Part.Canary(step);
-                };
+                phase = e.phase();
+                step = Optional.of(e);
             }
             case Event.RegionRolledBack e -> {
                 // users who did not recover are no better for another word on the same rollback
                 boolean stands = was.recovery() == Recovery.NOT_RECOVERED || was.recovery() == Recovery.UNKNOWN;
-                state = new Part.Left(e.cause(), e.gradual(),
-                        e.watching() ? Recovery.WATCHING : stands ? was.recovery() : Recovery.NONE);
+                recovery = e.watching() ? Recovery.WATCHING : stands ? was.recovery() : Recovery.NONE;
+                phase = Phase.ROLLED_BACK;
+                left = Optional.of(e);
                 lastCheck = Math.max(lastCheck, e.check());
                 promotable = false;
             }
             // only a region's own report is signed; the registry ends a watch without knowing the result
-            case Event.RegionRecovery e when state instanceof Part.Left left ->
-                state = new Part.Left(left.cause(), left.gradual(),
-                        e.signature().isEmpty()
-                                ? Recovery.UNKNOWN
-                                : e.recovered() ? Recovery.RECOVERED : Recovery.NOT_RECOVERED);
+            case Event.RegionRecovery e when was.left() -> recovery = e.signature().isEmpty()
+                    ? Recovery.UNKNOWN
+                    : e.recovered() ? Recovery.RECOVERED : Recovery.NOT_RECOVERED;
             case Event.StepPassed e -> {
                 pass(e.step(), e.promotable());
                 lastCheck = Math.max(lastCheck, e.evidence().check());
@@ -91,7 +91,7 @@ final class PartEvolution {
                     && e.finding() != Finding.SETBACK -> {
                 note(e.finding());
                 switch (e.effect()) {
-                    case VALIDATED -> state = new Part.Waiting(true);
+                    case VALIDATED -> validated = true;
                     case SLOWED -> slow = true;
                     case LET_GO -> pass(was.step(), true);
                     default -> {
@@ -116,22 +116,16 @@ final class PartEvolution {
 
     /** A region that has left keeps the number of its last step, for the record. */
     private RegionRollout row(long index) {
-        Part.Step step = state instanceof Part.Serving serving
-                ? serving.step()
-                : new Part.Step(was.step(), 0, was.stepSince());
-        Part.Left left = state instanceof Part.Left own ? own : new Part.Left(was.cause(), false, Recovery.NONE);
-        Phase phase = switch (state) {
-            case Part.Waiting _ -> Phase.WAITING;
-            case Part.Canary _ -> Phase.CANARY;
-            case Part.Monitoring _ -> Phase.MONITORING;
-            case Part.Promoted _ -> Phase.PROMOTED;
-            case Part.Left _ -> Phase.ROLLED_BACK;
-        };
-        return new RegionRollout(was.rollout(), was.region(), phase, previous, step.number(), step.basisPoints(),
-                step.since(),
-                passed, lifted, window.isPresent() ? was.step() : was.outside(),
-                window.isPresent() ? window.get().until() : was.outsideUntil(), promotable, lastCheck, was.policy(),
-                was.validated() || state.equals(new Part.Waiting(true)), findings, slow, left.gradual(),
-                left.recovery(), left.cause(), index);
+        return new RegionRollout(was.rollout(), was.region(), phase, previous,
+                step.map(Event.RegionAdvanced::step).orElse(was.step()),
+                left.isPresent()
+                        ? 0
+                        : step.map(Event.RegionAdvanced::weightBasisPoints).orElse(was.weightBasisPoints()),
+                step.map(Event.RegionAdvanced::agreedMillis).orElse(was.stepSince()), passed, lifted,
+                window.isPresent() ? was.step() : was.outside(),
+                window.isPresent() ? window.get().until() : was.outsideUntil(),
+                promotable, lastCheck, was.policy(), validated, findings, slow,
+                left.map(Event.RegionRolledBack::gradual).orElse(was.gradual()), recovery,
+                left.map(Event.RegionRolledBack::cause).orElse(was.cause()), index);
     }
 }

@@ -18,6 +18,7 @@ import io.althing.registry.rules.core.Deadlines;
 import io.althing.registry.rules.core.Draft;
 import io.althing.registry.rules.core.Leftovers;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Policies;
@@ -50,7 +51,7 @@ public final class RolloutEvolution {
             draft.put(Table.LATEST_ROLLOUTS, e.model().value(), new ActiveRollout(e.model(), e.rollout()));
         }
         for (Region region : e.scope()) {
-            Optional<VersionId> previous = draft.get(Table.TARGETS, Table.key(e.model(), region))
+            Optional<VersionId> previous = Targets.of(draft, e.model(), region)
                     .flatMap(ServingTarget::stable);
             int policy = ModelPolicies.choice(draft, Policies.region(draft, e.policySet(), region), e.model());
             draft.put(Table.REGION_ROLLOUTS, Table.key(e.rollout(), region),
@@ -59,30 +60,30 @@ public final class RolloutEvolution {
     }
 
     public static void moved(Draft draft, Event.RolloutMoved event, Applied at) {
-        draft.get(Table.ROLLOUTS, event.rollout().value())
+        Rollouts.of(draft, event.rollout())
                 .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL).flatMap(Rollout::approvalDeadline)
                 .ifPresent(due -> draft.delete(Table.DEADLINES, Deadline.ofApproval(event.rollout(), due).key()));
         if (event.state() == Rollout.State.RUNNING) {
-            draft.get(Table.ROLLOUTS, event.rollout().value())
+            Rollouts.of(draft, event.rollout())
                     .filter(r -> r.state() == Rollout.State.AWAITING_APPROVAL)
                     .ifPresent(r -> starts(draft, r, at));
         }
         // one that a failed probation takes up again is the latest once more
-        draft.get(Table.ROLLOUTS, event.rollout().value())
+        Rollouts.of(draft, event.rollout())
                 .filter(r -> r.state().ended() && event.state() == Rollout.State.MONITORING)
                 .ifPresent(
                         r -> draft.put(Table.LATEST_ROLLOUTS, r.model().value(), new ActiveRollout(r.model(), r.id())));
         draft.update(Table.ROLLOUTS, event.rollout().value(), r -> r.in(event.state(), event.cause(), at.index()));
         Deadlines.end(draft, Deadline.Kind.CONFIRMATION, event.rollout().value());
         if (event.state().active()) {
-            draft.get(Table.ROLLOUTS, event.rollout().value()).filter(
+            Rollouts.of(draft, event.rollout()).filter(
                     r -> draft.get(Table.ACTIVE_ROLLOUTS, r.model().value())
                             .filter(beside -> !beside.rollout().equals(r.id())).isEmpty())
                     .ifPresent(
                             r -> draft.put(Table.ACTIVE_ROLLOUTS, r.model().value(),
                                     new ActiveRollout(r.model(), r.id())));
         } else {
-            draft.get(Table.ROLLOUTS, event.rollout().value())
+            Rollouts.of(draft, event.rollout())
                     .filter(r -> draft.get(Table.ACTIVE_ROLLOUTS, r.model().value())
                             .filter(a -> a.rollout().equals(r.id())).isPresent())
                     .ifPresent(r -> draft.delete(Table.ACTIVE_ROLLOUTS, r.model().value()));
@@ -95,7 +96,7 @@ public final class RolloutEvolution {
         Rollouts.parts(draft, rollout).stream().filter(RegionRollout::waiting)
                 .forEach(p -> draft.put(Table.REGION_ROLLOUTS, Table.key(rollout.id(), p.region()),
                         RegionRollout.waiting(rollout.id(), p.region(),
-                                draft.get(Table.TARGETS, Table.key(rollout.model(), p.region()))
+                                Targets.of(draft, rollout.model(), p.region())
                                         .flatMap(ServingTarget::stable),
                                 p.policy(), at.index())));
     }
@@ -104,7 +105,7 @@ public final class RolloutEvolution {
         step(draft, e.rollout(), e.region(),
                 e, at);
         Probations.advanced(draft, e);
-        draft.get(Table.ROLLOUTS, e.rollout().value())
+        Rollouts.of(draft, e.rollout())
                 .ifPresent(r -> {
                     Leftovers.rolledOut(draft, r.model(), r.version(), e.region());
                     draft.get(Table.LAST_ROLLBACKS, Table.key(r.model(), e.region()))
@@ -146,7 +147,7 @@ public final class RolloutEvolution {
                 before.aimed(e.stable(), e.canary(), at.index()).with(Additions.after(draft, before, e)));
         Leftovers.targetChanged(draft, before, e);
         e.stable().ifPresent(_ -> Rollouts.latest(draft, e.model())
-                .flatMap(r -> draft.get(Table.REGION_ROLLOUTS, Table.key(r.id(), e.region())))
+                .flatMap(r -> Rollouts.part(draft, r, e.region()))
                 .filter(p -> (p.open() || p.compares()) && !p.previous().equals(e.stable()))
                 .ifPresent(p -> part(draft, p.rollout(), e.region(), e, at)));
     }
@@ -173,12 +174,12 @@ public final class RolloutEvolution {
     public static void back(Draft draft, Event.RegionRolledBack e, Applied at) {
         boolean failedBefore = failedThere(draft, e);
         part(draft, e.rollout(), e.region(), e, at);
-        draft.get(Table.ROLLOUTS, e.rollout().value()).filter(r -> r.state().analysed())
+        Rollouts.of(draft, e.rollout()).filter(r -> r.state().analysed())
                 .ifPresent(r -> draft.put(Table.ROLLOUTS, r.id().value(), r.in(r.state(), r.cause(), at.index())));
         if (!failedBefore && failedThere(draft, e)) {
             InconclusiveDecisions.outdatedByHarm(draft, e.rollout());
         }
-        draft.get(Table.ROLLOUTS, e.rollout().value()).map(Rollout::model)
+        Rollouts.of(draft, e.rollout()).map(Rollout::model)
                 .filter(model -> draft.get(Table.REGION_ROLLOUTS, Table.key(e.rollout(), e.region()))
                         .filter(part -> Rollouts.leftWithNothing(model, part)).isPresent())
                 .ifPresent(model -> Leftovers.emptied(draft, model, e.region()));
@@ -198,7 +199,7 @@ public final class RolloutEvolution {
 
     public static void rollbackVote(Draft draft, Event.RollbackVoteOpened e, Applied at) {
         draft.update(Table.ROLLOUTS, e.rollout().value(), r -> r.withRollbackVote(e.rollbackVote(), at.index()));
-        draft.get(Table.ROLLOUTS, e.rollout().value())
+        Rollouts.of(draft, e.rollout())
                 .ifPresent(r -> draft.put(Table.ROLLBACK_VOTES, e.rollbackVote().value(),
                         new RollbackVote(e.rollbackVote(), r.id(), r.model(), r.version(), e.opener(), e.voters(),
                                 e.deadline(), e.checkCounts(), e.minor(), RollbackVote.Result.OPEN, Optional.empty(),

@@ -4,10 +4,7 @@ import io.althing.registry.Cause;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.RegistryState;
 import io.althing.registry.Rollout;
-import io.althing.registry.ShortCauses;
-import io.althing.registry.Table;
 import io.althing.registry.Wait;
-import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.refusal.RegionRefusal;
 import io.althing.registry.refusal.RolloutRefusal;
@@ -22,25 +19,21 @@ import io.althing.registry.rules.gate.Freezes;
 import io.althing.registry.rules.gate.InconclusiveDecisions;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.Place;
-import io.althing.registry.rules.rollback.Settlement;
+import io.althing.registry.rules.rollback.Lifecycle;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /** What a rollout that starts ends of the model's rollout before. While it waits for approvals, the one before goes on. */
 public final class RolloutReplacement {
-    /** Bytes; the entry of the next rollout must have room for them. */
-    private static final int LONGEST_CAUSE = 2_000;
 
     private RolloutReplacement() {}
 
     /** The rollout before, if regions may still have something to do for it; while it has, the next one waits beside it. */
     static Optional<Rollout> former(RegistryState state, ModelName model, RolloutId next) {
-        return state.get(Table.LATEST_ROLLOUTS, model.value()).map(latest -> latest.rollout())
-                .filter(id -> !id.equals(next)).flatMap(id -> state.get(Table.ROLLOUTS, id.value()))
+        return Rollouts.latest(state, model).filter(rollout -> !rollout.id().equals(next))
                 .filter(rollout -> rollout.state().active() || !watched(state, rollout).isEmpty()
                         || rollout.state() == Rollout.State.MONITORING);
     }
@@ -51,10 +44,10 @@ public final class RolloutReplacement {
             case ROLLING_BACK -> Targets.unconfirmed(state, rollout);
             case MONITORING, ROLLED_BACK -> Rollouts.parts(state, rollout).stream()
                     .filter(p -> p.monitoring()
-                            || p.recovery() == RegionRollout.Recovery.WATCHING || promoting(state, rollout, p))
+                            || p.watching() || promoting(state, rollout, p))
                     .map(RegionRollout::region).toList();
             case SUCCEEDED_PARTLY, ESCALATED, ABORTED -> Rollouts.parts(state, rollout).stream()
-                    .filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING && Presence.present(state, p.region()))
+                    .filter(p -> p.watching() && Presence.present(state, p.region()))
                     .map(RegionRollout::region).toList();
             case AWAITING_APPROVAL, RUNNING, PAUSED, SUCCEEDED, RECOVERED -> List.of();
         };
@@ -63,7 +56,7 @@ public final class RolloutReplacement {
     /** Whether the region got the version for everybody and has yet to confirm it. */
     private static boolean promoting(RegistryState state, Rollout rollout, RegionRollout part) {
         return part.phase() == RegionRollout.Phase.PROMOTED
-                && state.get(Table.TARGETS, Table.key(rollout.model(), part.region()))
+                && Targets.of(state, rollout.model(), part.region())
                         .filter(t -> t.names(rollout.version()) && !t.confirmed()).isPresent();
     }
 
@@ -71,7 +64,7 @@ public final class RolloutReplacement {
     static Optional<Outcome> refusal(DecisionContext context, Rollout next) {
         Optional<Rollout> former = former(context.state(), next.model(), next.id());
         boolean stopped = next.kind() == Rollout.Kind.CANARY && next.scope().stream()
-                .allMatch(r -> context.state().get(Table.TARGETS, Table.key(next.model(), r))
+                .allMatch(r -> Targets.of(context.state(), next.model(), r)
                         .flatMap(target -> target.stable()).isEmpty());
         if (stopped) {
             return Optional.of(DecisionContext.notNow("not-served", RolloutRefusal.NOTHING_TO_COMPARE, next.id(),
@@ -104,7 +97,7 @@ public final class RolloutReplacement {
 
     static Outcome inFlight(DecisionContext context, ModelName model, RolloutId active) {
         return DecisionContext.notNow("rollout-in-flight", RolloutRefusal.IN_FLIGHT, active, model,
-                context.state().get(Table.ROLLOUTS, active.value())
+                Rollouts.of(context.state(), active)
                         .map(rollout -> lossByAbort(context.state(), rollout)));
     }
 
@@ -120,48 +113,10 @@ public final class RolloutReplacement {
                                 Advice.when(paused, RolloutRefusal.THEN_RESUME, rollout.id())));
     }
 
-    /** Ends the monitoring of the rollout before, whose version is the stable one from then on, and the watch over its users. */
-    static void begin(PendingEvents story, DecisionContext context, ModelName model, RolloutId next) {
-        Rollouts.running(context.state(), model).filter(r -> r.state() == Rollout.State.MONITORING)
-                .ifPresent(former -> monitored(story, context, former, next));
-        story.addAll(unwatched(story.state(), model, next));
-    }
-
-    private static void monitored(PendingEvents story, DecisionContext context, Rollout former, RolloutId next) {
-        Rollouts.parts(context.state(), former).stream().filter(RegionRollout::monitoring)
-                .forEach(part -> Settlement.promote(story, former, part));
-        List<RegionRollout> left = Rollouts.parts(story.state(), former).stream().filter(p -> !p.full()).toList();
-        boolean everywhere = left.isEmpty();
-        Cause cause = new Cause.MonitoringReplaced(next).and(everywhere
-                ? List.of()
-                : List.of(ShortCauses.of(Settlement.partly(story.state(), former, left), LONGEST_CAUSE)));
-        story.add(new Event.RolloutMoved(former.id(),
-                everywhere ? Rollout.State.SUCCEEDED : Rollout.State.SUCCEEDED_PARTLY, cause));
-
-    }
-
-    /** Nobody would see any more whether users recovered. */
-    private static List<Event> unwatched(RegistryState state, ModelName model, RolloutId next) {
-        var events = new ArrayList<Event>();
-        state.get(Table.LATEST_ROLLOUTS, model.value()).filter(latest -> !latest.rollout().equals(next))
-                .flatMap(latest -> state.get(Table.ROLLOUTS, latest.rollout().value())).ifPresent(former -> {
-                    var cause = new Cause.RecoveryCutShort(next, List.of());
-                    List<RegionRollout> watching = Rollouts.parts(state, former).stream()
-                            .filter(p -> p.recovery() == RegionRollout.Recovery.WATCHING).toList();
-                    List<Region> silent = former.state() == Rollout.State.ROLLING_BACK
-                            ? Targets.unconfirmed(state, former)
-                            : List.of();
-                    watching.forEach(
-                            p -> events.add(new Event.RegionRecovery(former.id(), p.region(), false, cause,
-                                    Optional.empty())));
-                    boolean open = former.state() == Rollout.State.ROLLING_BACK
-                            || former.state() == Rollout.State.ROLLED_BACK;
-                    if (open && !(watching.isEmpty() && silent.isEmpty())) {
-                        events.add(new Event.RolloutMoved(former.id(), Rollout.State.ESCALATED,
-                                new Cause.RecoveryCutShort(next, silent)));
-                    }
-                });
-        return events;
+    /** The rollout takes the place of the model's latest one. */
+    static void begin(PendingEvents story, ModelName model, RolloutId next) {
+        Rollouts.latest(story.state(), model).filter(former -> !former.id().equals(next))
+                .ifPresent(former -> Lifecycle.replace(story, former, next));
     }
 
     /** Refuses to end the rollout's monitoring while that would promote a version that an agent has rolled back. */

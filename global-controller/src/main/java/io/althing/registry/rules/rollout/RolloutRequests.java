@@ -23,6 +23,7 @@ import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.gate.ApprovalCount;
 import io.althing.registry.rules.gate.RolloutLimit;
 import io.althing.registry.rules.gate.StartGates;
@@ -77,7 +78,7 @@ public final class RolloutRequests {
             return rolledBack.get();
         }
         var next = new PendingEvents(context);
-        RolloutReplacement.begin(next, context, command.model(), command.rollout());
+        RolloutReplacement.begin(next, command.model(), command.rollout());
         return requested(context, context.in(next.state()), command, found.get(), scope);
     }
 
@@ -93,7 +94,7 @@ public final class RolloutRequests {
     private static Outcome requested(DecisionContext context, DecisionContext next, Command.RequestRollout command,
             ModelVersion version, List<Region> scope) {
         List<ServingTarget> served = scope.stream()
-                .flatMap(r -> next.state().get(Table.TARGETS, Table.key(command.model(), r)).stream())
+                .flatMap(r -> Targets.of(next.state(), command.model(), r).stream())
                 .filter(t -> t.stable().isPresent()).toList();
         Rollout.Kind kind = served.isEmpty() ? Rollout.Kind.INITIAL : Rollout.Kind.CANARY;
         return command.urgent().flatMap(_ -> UrgentRollouts.withoutReason(command.reason()))
@@ -138,7 +139,7 @@ public final class RolloutRequests {
     private static Optional<Outcome> stillMonitored(DecisionContext context, Command.RequestRollout command,
             Region region,
             RegionPolicy.Gates gates) {
-        boolean has = context.state().get(Table.TARGETS, Table.key(command.model(), region))
+        boolean has = Targets.of(context.state(), command.model(), region)
                 .filter(t -> t.names(command.version())).isPresent();
         return Rollouts.running(context.state(), command.model())
                 .filter(r -> !has
@@ -173,7 +174,7 @@ public final class RolloutRequests {
 
     private static List<ServingTarget> outside(DecisionContext context, Command.RequestRollout command,
             List<Region> scope) {
-        return context.state().all(Table.TARGETS, command.model() + "/").stream()
+        return Targets.all(context.state(), command.model()).stream()
                 .filter(t -> !scope.contains(t.region()) && t.stable().isPresent()
                         && Presence.present(context.state(), t.region()))
                 .toList();
@@ -188,7 +189,7 @@ public final class RolloutRequests {
         if (active.isPresent()) {
             return Optional.of(inFlight(context, command, active.get()));
         }
-        if (context.state().get(Table.ROLLOUTS, command.rollout().value()).isPresent()) {
+        if (Rollouts.of(context.state(), command.rollout()).isPresent()) {
             return Optional.of(DecisionContext.refuse(new Rejection.AlreadyExists("rollout", command.rollout().value(),
                     Cause.Refused.of(RolloutRefusal.ROLLOUT_ID_TAKEN))));
         }
@@ -213,7 +214,7 @@ public final class RolloutRequests {
     }
 
     private static Outcome inFlight(DecisionContext context, Command.RequestRollout command, RolloutId active) {
-        return context.state().get(Table.ROLLOUTS, active.value())
+        return Rollouts.of(context.state(), active)
                 .filter(r -> command.urgent().isPresent() && r.version().equals(command.version())
                         && r.state().analysed())
                 .map(r -> DecisionContext.notNow("rollout-in-flight", RolloutRefusal.PROMOTE_INSTEAD, active,
@@ -274,7 +275,7 @@ public final class RolloutRequests {
         }
         var story = new PendingEvents(context);
         if (first == Rollout.State.RUNNING) {
-            RolloutReplacement.begin(story, context, command.model(), command.rollout());
+            RolloutReplacement.begin(story, command.model(), command.rollout());
         }
         story.add(new Event.RolloutRequested(command.rollout(), command.model(), command.version(),
                 plan.version().artifacts().stream().map(Artifact::digest).toList(), plan.kind(), policySet,
@@ -290,7 +291,7 @@ public final class RolloutRequests {
                 .map(RegionRecord::region)
                 .filter(r -> gates.stream().anyMatch(g -> g.requires().contains(r) || g.maxVersionSkew().isPresent()))
                 .forEach(r -> story.add(new Event.RegionExcused(command.rollout(), r, true)));
-        Rollout rollout = story.state().get(Table.ROLLOUTS, command.rollout().value()).orElseThrow();
+        Rollout rollout = story.rollout(command.rollout());
         DecisionContext requested = context.in(story.state());
         return UrgentRollouts.refusalToStart(requested, rollout)
                 .or(() -> StartGates.mutual(started(requested, rollout), rollout)

@@ -4,7 +4,6 @@ import io.althing.registry.Cause;
 import io.althing.registry.Clock;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
-import io.althing.registry.Table;
 import io.althing.registry.Wait;
 import io.althing.registry.command.Command;
 import io.althing.registry.command.Event;
@@ -22,6 +21,7 @@ import io.althing.registry.rules.gate.WindowGate;
 import io.althing.registry.rules.policy.ModelPolicies;
 import io.althing.registry.rules.policy.Place;
 import io.althing.registry.rules.policy.Policies;
+import io.althing.registry.rules.rollback.Lifecycle;
 import io.althing.registry.rules.rollback.RollbackVoteDecisions;
 import io.althing.registry.rules.rollback.Settlement;
 import io.althing.registry.values.BasisPoints;
@@ -41,22 +41,13 @@ public final class RolloutSteps {
     private RolloutSteps() {}
 
     public static Outcome advance(DecisionContext context, Command.AdvanceRegion command) {
-        Optional<Place> found = Place.of(context.state(), command.rollout(), command.region());
-        if (found.isEmpty()) {
-            return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
-        }
-        Place place = found.get();
-        Optional<Wait> wait = StepGates.next(context.state(), place,
-                new Clock(context.at().time(), context.agreed()));
-        if (wait.isPresent()) {
-            return DecisionContext.notNow(wait.get());
-        }
-        int next = place.nextStep();
-        if (command.step() != next) {
-            return DecisionContext.invalid("step", command.step(),
-                    RolloutRefusal.OTHER_STEP, command.region(), next);
-        }
-        return forward(context, place, next);
+        return Place.with(context, command.rollout(), command.region(), place -> StepGates
+                .next(context.state(), place, new Clock(context.at().time(), context.agreed()))
+                .map(DecisionContext::notNow)
+                .orElseGet(() -> command.step() == place.nextStep()
+                        ? forward(context, place, command.step())
+                        : DecisionContext.invalid("step", command.step(), RolloutRefusal.OTHER_STEP, command.region(),
+                                place.nextStep())));
     }
 
     private static Outcome forward(DecisionContext context, Place place, int step) {
@@ -83,13 +74,13 @@ public final class RolloutSteps {
     }
 
     public static Outcome passed(DecisionContext context, Command.ReportStepPassed command) {
-        Optional<Place> found = Place.of(context.state(), command.rollout(), command.region());
-        if (found.isEmpty()) {
-            return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
-        }
-        RegionRollout part = found.get().part();
+        return Place.with(context, command.rollout(), command.region(), place -> passed(context, command, place));
+    }
+
+    private static Outcome passed(DecisionContext context, Command.ReportStepPassed command, Place place) {
+        RegionRollout part = place.part();
         boolean monitored = part.monitoring()
-                && command.step() == found.get().policy().steps().size();
+                && command.step() == place.policy().steps().size();
         boolean canary = part.phase() == RegionRollout.Phase.CANARY && part.step() == command.step();
         if (!canary && !monitored) {
             return DecisionContext.notNow("not-at-step",
@@ -106,8 +97,8 @@ public final class RolloutSteps {
         if (!context.signedBy(command.region(), command)) {
             return DecisionContext.badSignature(command.region(), "report");
         }
-        Optional<Wait> halted = StepGates.undecided(context.state(), found.get())
-                .or(() -> Freezes.wait(context.state(), found.get(), context.at().time()))
+        Optional<Wait> halted = StepGates.undecided(context.state(), place)
+                .or(() -> Freezes.wait(context.state(), place, context.at().time()))
                 .filter(wait -> monitored);
         if (halted.isPresent()) {
             return DecisionContext.notNow(halted.get());
@@ -117,7 +108,7 @@ public final class RolloutSteps {
             story.add(new Event.StepPassed(command.rollout(), command.region(), command.step(), command.evidence(),
                     command.promotable(), command.basis(), command.signature()));
             if (monitored) {
-                Settlement.promote(story, found.get().rollout(), part);
+                Settlement.promote(story, place.rollout(), part);
             }
             return story.accepted();
         });
@@ -128,9 +119,11 @@ public final class RolloutSteps {
             if (rollout.state() != Rollout.State.RUNNING) {
                 return DecisionContext.notNow("not-running", RolloutRefusal.IN_STATE, rollout.id(), rollout.state());
             }
-            return context.stale("rollout", rollout.id(), rollout.revision()).orElseGet(() -> DecisionContext
-                    .accept(new Event.RolloutMoved(rollout.id(), Rollout.State.PAUSED,
-                            context.byCaller(command.reason()))));
+            return context.stale("rollout", rollout.id(), rollout.revision()).orElseGet(() -> {
+                var story = new PendingEvents(context);
+                Lifecycle.pause(story, rollout.id(), context.byCaller(command.reason()));
+                return story.accepted();
+            });
         });
     }
 
@@ -142,7 +135,7 @@ public final class RolloutSteps {
                 return DecisionContext.notNow("not-paused", RolloutRefusal.IN_STATE, rollout.id(), rollout.state());
             }
             var events = new ArrayList<Event>();
-            events.add(new Event.RolloutMoved(id, Rollout.State.RUNNING, context.byCaller(reason)));
+            events.add(Lifecycle.run(rollout, context.byCaller(reason)));
             events.addAll(answer.apply(context, rollout));
             return context.staleOrBlind("rollout", id, rollout.revision())
                     .orElseGet(() -> DecisionContext.accept(events));

@@ -14,8 +14,8 @@ import io.althing.registry.refusal.RollbackRefusal;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.PendingEvents;
 import io.althing.registry.rules.core.Rollouts;
-import io.althing.registry.rules.gate.Pauses;
 import io.althing.registry.rules.policy.Place;
+import io.althing.registry.rules.rollback.Lifecycle;
 import io.althing.registry.rules.rollback.Withdrawal;
 import io.althing.registry.rules.rollback.Withdrawals;
 import io.althing.registry.rules.standing.RollbackTarget;
@@ -67,8 +67,7 @@ public final class ServingReports {
         Withdrawals.withdraw(story, new Withdrawal(place, cause));
         if (!command.concern().isEmpty() && rollout.state().analysed()
                 && !Rollouts.allLeft(story.state(), rollout)) {
-            story.add(Pauses.paused(story.state(), rollout.id(),
-                    cause.and(new Cause.LookIntoIt())));
+            Lifecycle.pause(story, rollout.id(), cause.and(new Cause.LookIntoIt()));
         }
     }
 
@@ -129,18 +128,10 @@ public final class ServingReports {
     }
 
     public static Outcome recovery(DecisionContext context, Command.ReportRecovery command) {
-        Optional<Place> found = Place.of(context.state(), command.rollout(), command.region());
-        if (found.isEmpty()) {
-            return DecisionContext.noSuch("rollout", Table.key(command.rollout(), command.region()));
-        }
-        if (!context.signedBy(command.region(), command)) {
-            return DecisionContext.badSignature(command.region(), "report");
-        }
-        return found.get().part().recovery() == RegionRollout.Recovery.WATCHING
+        return Place.signed(context, command.rollout(), command.region(), "report", place -> place.part().watching()
                 ? DecisionContext
                         .accept(new Event.RegionRecovery(command.rollout(), command.region(), command.recovered(),
                                 new Cause.Text(command.basis()), Optional.of(command.signature())))
-                : DecisionContext.notNow("not-watching",
-                        RegionRefusal.NOT_WATCHING, command.region());
+                : DecisionContext.notNow("not-watching", RegionRefusal.NOT_WATCHING, command.region()));
     }
 }

@@ -17,6 +17,7 @@ import io.althing.registry.rules.gate.ApprovalCount;
 import io.althing.registry.rules.gate.Freezes;
 import io.althing.registry.rules.gate.StepGates;
 import io.althing.registry.rules.policy.Place;
+import io.althing.registry.rules.rollback.Lifecycle;
 import io.althing.registry.rules.rollback.Settlement;
 import io.althing.registry.rules.standing.Quarantine;
 import io.althing.registry.values.Region;
@@ -24,7 +25,6 @@ import io.althing.registry.values.RolloutId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Rollouts that give their version to all users at once. They pass what only paces a rollout: steps, pauses, monitoring, waves, {@code requires},
@@ -142,13 +142,13 @@ public final class UrgentRollouts {
     }
 
     private static Outcome grantedIfApproved(PendingEvents story, DecisionContext context, Rollout before) {
-        Rollout rollout = story.state().get(Table.ROLLOUTS, before.id().value()).orElseThrow();
+        Rollout rollout = story.rollout(before.id());
         if (ApprovalCount.enough(story.state(), rollout)) {
             Urgency urgency = rollout.urgency().orElseThrow();
             var cause = new Cause.ByPerson(urgency.requestedBy(), urgency.reason());
             story.add(new Event.UrgencySettled(rollout.id(), true, cause));
             if (rollout.state() == Rollout.State.PAUSED) {
-                story.add(new Event.RolloutMoved(rollout.id(), Rollout.State.RUNNING,
+                story.add(Lifecycle.run(rollout,
                         new Cause.PromotedInFull(cause.by(), cause.reason())));
             }
             Rollouts.parts(context.state(), rollout).stream().filter(RegionRollout::monitoring)
@@ -157,21 +157,4 @@ public final class UrgentRollouts {
         return story.accepted();
     }
 
-    /** A pause is news that whoever asked for a full promotion did not have, so it withdraws the request. */
-    public static Outcome after(DecisionContext context, Outcome outcome) {
-        if (!(outcome instanceof Outcome.Accepted accepted)) {
-            return outcome;
-        }
-        List<Event.UrgencySettled> withdrawn = accepted.events().stream()
-                .flatMap(event -> event instanceof Event.RolloutMoved moved && moved.state() == Rollout.State.PAUSED
-                        ? context.state().get(Table.ROLLOUTS, moved.rollout().value()).stream()
-                        : Stream.empty())
-                .filter(rollout -> rollout.urgencyAwaited().isPresent()).distinct()
-                .map(rollout -> new Event.UrgencySettled(rollout.id(), false,
-                        new Cause.PausedSinceRequest()))
-                .toList();
-        return withdrawn.isEmpty()
-                ? outcome
-                : DecisionContext.accept(Stream.<Event>concat(accepted.events().stream(), withdrawn.stream()).toList());
-    }
 }

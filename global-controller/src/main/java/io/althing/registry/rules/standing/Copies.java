@@ -54,15 +54,15 @@ public final class Copies {
         return Segment.of(state, command.model()).stream().flatMap(segment -> copies(state, segment, version))
                 .map(Use::region)
                 .filter(region -> command.regions().isEmpty() || command.regions().contains(region))
-                .filter(region -> state.get(Table.TARGETS, Table.key(command.model(), region))
+                .filter(region -> Targets.of(state, command.model(), region)
                         .filter(t -> t.names(version)).isEmpty())
                 .toList();
     }
 
     /** The main model's rollout whose canary in the region has files that the segment serves there. */
     public static Optional<RolloutId> sharedCanary(RegistryState state, Segment segment, Region region) {
-        return state.get(Table.TARGETS, Table.key(segment.model(), region)).flatMap(ServingTarget::canary)
-                .filter(canary -> state.get(Table.TARGETS, Table.key(segment.servedBy(), region)).stream()
+        return Targets.of(state, segment.model(), region).flatMap(ServingTarget::canary)
+                .filter(canary -> Targets.of(state, segment.servedBy(), region).stream()
                         .flatMap(Copies::named)
                         .anyMatch(own -> isCopy(state, segment, own, canary.version())))
                 .map(CanaryShare::rollout);

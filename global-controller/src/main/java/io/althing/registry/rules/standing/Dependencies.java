@@ -17,6 +17,7 @@ import io.althing.registry.refusal.RolloutRefusal;
 import io.althing.registry.rules.core.Advice;
 import io.althing.registry.rules.core.DecisionContext;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.Place;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.BasisPoints;
@@ -156,7 +157,7 @@ public final class Dependencies {
 
     /** Whether the version is the stable one of at least half of the users by the region's target, and has users by its last report. */
     private static boolean stable(RegistryState state, VersionRef component, Region region) {
-        return state.get(Table.TARGETS, Table.key(component.model(), region))
+        return Targets.of(state, component.model(), region)
                 .filter(target -> target.stable().equals(Optional.of(component.version())))
                 .filter(target -> target.fault().filter(fault -> fault.version().equals(component.version())).isEmpty())
                 .filter(target -> target.canary().map(CanaryShare::live).orElse(0) <= BasisPoints.FULL / 2)

@@ -11,10 +11,11 @@ import io.althing.registry.Table;
 import io.althing.registry.VersionDetails;
 import io.althing.registry.catalog.Alias;
 import io.althing.registry.catalog.DeclaredStage;
-import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.ModelPolicies;
+import io.althing.registry.rules.policy.Policies;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
@@ -57,7 +58,7 @@ public final class Retention {
         if (rule.isEmpty()) {
             return version -> false;
         }
-        List<VersionId> spared = state.all(Table.TARGETS, model + "/").stream()
+        List<VersionId> spared = Targets.all(state, model).stream()
                 .flatMap(target -> Stream.concat(servedLast(state, target), cutShort(state, target).stream())).toList();
         return permits(state, rule.get(), model, now).and(version -> !spared.contains(version.version()));
     }
@@ -122,7 +123,7 @@ public final class Retention {
     }
 
     private static Optional<RegionPolicy.Retention> rule(RegistryState state, Region region, ModelName model) {
-        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        long active = Policies.active(state);
         return ModelPolicies.of(state, active, region, model).retention();
     }
 
@@ -155,14 +156,14 @@ public final class Retention {
     /** The versions that a region serves, is about to serve or may return to, and those with an alias. */
     public static Set<VersionId> needed(RegistryState state, ModelName model) {
         var needed = new HashSet<VersionId>();
-        for (ServingTarget target : state.all(Table.TARGETS, model + "/")) {
+        for (ServingTarget target : Targets.all(state, model)) {
             target.canary().ifPresent(canary -> needed.add(canary.version()));
             target.stable().ifPresent(needed::add);
             needed.addAll(waysBack(state, target));
         }
         Rollouts.running(state, model).map(Rollout::version).ifPresent(needed::add);
         state.get(Table.ACTIVE_ROLLOUTS, model.value())
-                .flatMap(active -> state.get(Table.ROLLOUTS, active.rollout().value())).map(Rollout::version)
+                .flatMap(active -> Rollouts.of(state, active.rollout())).map(Rollout::version)
                 .ifPresent(needed::add);
         state.all(Table.ALIASES, model + "/").stream().map(Alias::version).forEach(needed::add);
         Stream.of(DeclaredStage.STAGING, DeclaredStage.PRODUCTION)

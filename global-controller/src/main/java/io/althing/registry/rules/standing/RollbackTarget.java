@@ -10,6 +10,7 @@ import io.althing.registry.Table;
 import io.althing.registry.artifact.InterfaceChange;
 import io.althing.registry.artifact.IoSchema;
 import io.althing.registry.rules.core.Rollouts;
+import io.althing.registry.rules.core.Targets;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.VersionId;
@@ -70,17 +71,15 @@ public final class RollbackTarget {
     /** Whether nearly all users have left the stable version for the condemned one, and the stable one is quarantined. */
     private static boolean failedHoldback(RegistryState state, ServingTarget target, VersionId condemned,
             VersionId stable) {
-        return state.get(Table.VERSIONS, Table.key(target.model(), stable)).flatMap(ModelVersion::quarantineCause)
-                .isPresent()
+        return Standings.quarantined(state, target.model(), stable)
                 && Rollouts.latest(state, target.model()).filter(r -> r.version().equals(condemned))
-                        .flatMap(r -> state.get(Table.REGION_ROLLOUTS, Table.key(r.id(), target.region())))
+                        .flatMap(r -> Rollouts.part(state, r, target.region()))
                         .filter(RegionRollout::monitoring).isPresent();
     }
 
     /** Whether the region keeps a version that did no harm, because it would serve nothing without it. */
     public static boolean keeps(RegistryState state, ModelName model, Region region, VersionId version) {
-        return state
-                .get(Table.TARGETS, Table.key(model, region))
+        return Targets.of(state, model, region)
                 .filter(t -> t.names(version) && of(state, t, version).isEmpty()).isPresent();
     }
 }

@@ -11,6 +11,7 @@ import io.althing.registry.evidence.ComponentWealth;
 import io.althing.registry.policy.MetricNames;
 import io.althing.registry.policy.MetricRule;
 import io.althing.registry.rules.core.Presence;
+import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.policy.Place;
 import io.althing.registry.rules.policy.VoteCounting;
 import io.althing.registry.values.ModelName;
@@ -49,7 +50,7 @@ public final class WellServed {
 
     /** Whether the rollout's latest vote has proven harm, and only in latencies. */
     private static boolean aboutSpeed(RegistryState state, Rollout rollout) {
-        List<MetricNames.Source> failed = state.get(Table.ROLLOUTS, rollout.id().value())
+        List<MetricNames.Source> failed = Rollouts.of(state, rollout.id())
                 .flatMap(Rollout::rollbackVote).stream().flatMap(id -> state.all(Table.VOTES, id + "/").stream())
                 .flatMap(vote -> failed(state, rollout, vote)).map(MetricNames::source).distinct().toList();
         return failed.equals(List.of(MetricNames.Source.LATENCIES));
