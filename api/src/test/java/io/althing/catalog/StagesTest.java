@@ -87,10 +87,9 @@ class StagesTest {
     @Test
     void a_rollback_shows_at_once_and_outlasts_later_rollouts_and_a_stop_is_none() {
         town.live(V2);
-        town.does(OPERATOR, town.rollback(Optional.of(V2)));
+        town.does(OPERATOR, town.rollback(Optional.of(V2), AP, EU, Town.US));
         assertThat(of(V2).overall()).isEqualTo(Stage.ROLLED_BACK);
         town.confirmAll();
-        town.does(OPERATOR, new Command.LiftQuarantine(DIGITS, V2, "it was the network"));
         town.live(V3);
         town.does(ADMIN, new Command.StopServing(DIGITS, List.of(), "retired"));
 

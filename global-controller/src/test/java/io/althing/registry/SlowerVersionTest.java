@@ -86,6 +86,16 @@ class SlowerVersionTest {
         assertThat(town.stored(V3).quarantine()).isPresent();
     }
 
+    @Test
+    void an_earlier_vote_does_not_say_what_failed_now() {
+        RolloutId id = town.rollout(V1);
+        town.advance(id, AP);
+        town.does(OPERATOR, new Command.CallRollbackVote(id, "doubts"));
+        town.passes(31_000);
+        fails(id, 0, 20);
+        returnsEverywhereTo(V1);
+    }
+
     private void returnsEverywhereTo(VersionId version) {
         town.does(OPERATOR, town.rollback(Optional.of(V2)));
         assertThat(stable()).containsOnly(version);
@@ -103,6 +113,10 @@ class SlowerVersionTest {
     private RolloutId fails(VersionId version, double accuracy, double speed) {
         RolloutId id = town.rollout(version);
         town.advance(id, AP);
+        return fails(id, accuracy, speed);
+    }
+
+    private RolloutId fails(RolloutId id, double accuracy, double speed) {
         RegionEvidence base = Papers.evidence(1, accuracy);
         var latency = new RegionEvidence.Metric(LATENCY.name(), LATENCY.kind(), "ratio 1.2", BigDecimal.ONE,
                 Collections.nCopies(7, LogWealth.of(speed)), new RegionEvidence.ArmCounts(200, 80),

@@ -116,6 +116,7 @@ public final class ReportDeadlines {
         return Targets.all(state, rollout.model()).stream()
                 .filter(target -> !target.confirmed() && Targets.lingering(state, target).contains(rollout.version()))
                 .map(ServingTarget::region)
+                .filter(region -> awaiting(state, rollout.model(), region).anyMatch(rollout.id()::equals))
                 .filter(region -> Standings.quarantined(state, rollout.model(), rollout.version())
                         || Rollouts.part(state, rollout, region).filter(RegionRollout::watching).isPresent()
                         || lastRolledBack(state, rollout.model(), region).equals(Optional.of(rollout.version())))

@@ -1,6 +1,7 @@
 package io.althing.registry.rules.rollback;
 
 import io.althing.registry.CanaryShare;
+import io.althing.registry.Cause;
 import io.althing.registry.RegionRollout;
 import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
@@ -12,6 +13,7 @@ import io.althing.registry.policy.Finding;
 import io.althing.registry.region.Applied;
 import io.althing.registry.rules.core.Draft;
 import io.althing.registry.rules.core.Leftovers;
+import io.althing.registry.rules.core.Presence;
 import io.althing.registry.rules.core.Rollouts;
 import io.althing.registry.rules.core.Targets;
 import io.althing.registry.rules.policy.Place;
@@ -56,7 +58,7 @@ public final class StandingEvolution {
                     .flatMap(place -> place.target(draft)).ifPresent(target -> replaced(draft, target, at));
             case Event.RegionRolledBack e -> withdrawIf(draft, e.rollout(), e.region(),
                     place -> (e.watching() || Rollouts.foundHarm(place.part()))
-                            && !WellServed.outlasts(draft, place.rollout(), e.region()));
+                            && !awaitsVote(draft, place, e) && !WellServed.outlasts(draft, place.rollout(), e.region()));
             // the vote tells what failed: a region that has left for more than the version's speed does not return to it
             case Event.VoteCast e -> withdrawIf(draft, e.rollout(), e.vote().region(),
                     place -> Rollouts.foundHarm(place.part())
@@ -90,6 +92,12 @@ public final class StandingEvolution {
             default -> {
             }
         }
+    }
+
+    /** A verdict leaves the rollout just before its vote is cast, and only that tells whether more than the version's speed failed. */
+    private static boolean awaitsVote(Draft draft, Place place, Event.RegionRolledBack e) {
+        return e.cause().main() instanceof Cause.AnalysisFailed && Presence.present(draft, e.region())
+                && WellServed.before(draft, place.rollout(), e.region());
     }
 
     private static void withdrawIf(Draft draft, RolloutId id, Region region, Predicate<Place> condition) {

@@ -44,8 +44,7 @@ public final class WellServed {
 
     /** Whether the region keeps the version as a rollback target when it leaves the rollout after a failed analysis. */
     public static boolean outlasts(RegistryState state, Rollout rollout, Region region) {
-        // a verdict leaves the rollout before its vote is cast, and the vote then tells what failed
-        return before(state, rollout, region) && (aboutSpeed(state, rollout) || rollout.rollbackVote().isEmpty());
+        return before(state, rollout, region) && aboutSpeed(state, rollout);
     }
 
     /** Whether the rollout's latest vote has proven harm, and only in latencies. */
