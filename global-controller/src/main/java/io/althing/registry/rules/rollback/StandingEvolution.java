@@ -58,7 +58,8 @@ public final class StandingEvolution {
                     .flatMap(place -> place.target(draft)).ifPresent(target -> replaced(draft, target, at));
             case Event.RegionRolledBack e -> withdrawIf(draft, e.rollout(), e.region(),
                     place -> (e.watching() || Rollouts.foundHarm(place.part()))
-                            && !awaitsVote(draft, place, e) && !WellServed.outlasts(draft, place.rollout(), e.region()));
+                            && !awaitsVote(draft, place, e)
+                            && !WellServed.outlasts(draft, place.rollout(), e.region()));
             // the vote tells what failed: a region that has left for more than the version's speed does not return to it
             case Event.VoteCast e -> withdrawIf(draft, e.rollout(), e.vote().region(),
                     place -> Rollouts.foundHarm(place.part())
