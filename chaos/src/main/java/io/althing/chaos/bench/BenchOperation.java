@@ -2,7 +2,7 @@ package io.althing.chaos.bench;
 
 /** What a benchmark asks a registry for. */
 enum BenchOperation {
-    WRITE("write"), LINEARIZABLE_READ("linearizable read"), LOCAL_READ("local read");
+    WRITE("write"), MIXED_WRITE("mixed write"), LINEARIZABLE_READ("linearizable read"), LOCAL_READ("local read");
 
     private final String label;
 

@@ -1,5 +1,6 @@
 package io.althing.chaos.bench;
 
+import java.util.Optional;
 import io.althing.chaos.cluster.AuditReadBack;
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeFiles;
@@ -56,7 +57,7 @@ public final class BenchRegistry implements Callable<Integer> {
     @Option(names = "--connections", split = ",", paramLabel = "N", description = "measure only loads of so many connections (default: 1, 64 and 256 writers, 1 and 64 readers)")
     private List<Integer> connections = List.of();
 
-    @Option(names = "--operations", split = ",", paramLabel = "write|linearizable_read|local_read", description = "measure only these (default: all)")
+    @Option(names = "--operations", split = ",", paramLabel = "write|mixed_write|linearizable_read|local_read", description = "measure only these (default: all)")
     private List<BenchOperation> operations = List.of();
 
     @Option(names = "--node-flags", split = " ", paramLabel = "FLAGS", description = "more flags for the nodes' JVMs, in one argument")
@@ -83,10 +84,10 @@ public final class BenchRegistry implements Callable<Integer> {
                 AlthingContender althing = AlthingContender.start(scratch.directory().resolve("althing"), flags,
                         tls ? NodeFiles.Wire.TLS : NodeFiles.Wire.PLAINTEXT, keys)) {
             RegistryReport report = against == Rival.none
-                    ? measure(althing, List.of(althing))
+                    ? measure(althing, List.of(althing), Optional.empty())
                     : beside(althing, scratch, keys);
             output.print(report::json, report::print);
-            return report.audit().exactlyOnce() ? ExitCode.OK : ExitCode.REFUSED;
+            return report.sound() ? ExitCode.OK : ExitCode.REFUSED;
         }
     }
 
@@ -124,11 +125,11 @@ public final class BenchRegistry implements Callable<Integer> {
     private RegistryReport beside(AlthingContender althing, Scratch scratch, Keys keys)
             throws IOException, InterruptedException {
         try (EtcdContender rival = EtcdContender.start(etcd, scratch.directory().resolve("etcd"), keys)) {
-            return measure(althing, List.of(althing, rival));
+            return measure(althing, List.of(althing, rival), rival.version());
         }
     }
 
-    private RegistryReport measure(AlthingContender althing, List<Contender> contenders)
+    private RegistryReport measure(AlthingContender althing, List<Contender> contenders, Optional<String> etcdVersion)
             throws IOException, InterruptedException {
         var plan = plan();
         try (LoadGenerator generator = new LoadGenerator(0)) {
@@ -138,7 +139,7 @@ public final class BenchRegistry implements Callable<Integer> {
             NodeStatus leader = althing.cluster().status(althing.cluster().awaitLeader()).orElseThrow();
             AuditReadBack.Tally audit = AuditReadBack.compare(althing.cluster().api(leader.node()),
                     leader.auditSize(), AlthingContender.REQUEST_ID, althing.written());
-            return new RegistryReport(figures, audit, althing.written().cardinality(), plan);
+            return new RegistryReport(figures, audit, althing.written().cardinality(), plan, etcdVersion);
         }
     }
 

@@ -89,6 +89,11 @@ final class EtcdContender implements Contender {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
+    /** The release that a member says it is. */
+    Optional<String> version() {
+        return status(clientPorts.getFirst()).map(status -> status.path("version").asText());
+    }
+
     private boolean leads(int port) {
         Optional<JsonNode> status = status(port);
         return status.isPresent() && status.get().path("leader").asText("").equals(
@@ -112,12 +117,25 @@ final class EtcdContender implements Contender {
     @Override
     public Requests requests(BenchOperation operation) {
         return switch (operation) {
-            case WRITE -> number -> post("/v3/kv/put",
-                    "{\"key\":\"" + base64(Keys.key(number)) + "\",\"value\":\"" + base64(keys.value(number)) + "\"}");
-            case LINEARIZABLE_READ -> number -> post("/v3/kv/range", "{\"key\":\"" + base64(Keys.key(number)) + "\"}");
-            case LOCAL_READ -> number -> post("/v3/kv/range",
-                    "{\"key\":\"" + base64(Keys.key(number)) + "\",\"serializable\":true}");
+            case WRITE -> number -> put(Keys.Change.TAG, number);
+            case MIXED_WRITE -> number -> put(Keys.mixed(number), number);
+            case LINEARIZABLE_READ -> number -> post("/v3/kv/range", key(Keys.Change.TAG, number) + "}");
+            case LOCAL_READ -> number -> post("/v3/kv/range", key(Keys.Change.TAG, number) + ",\"serializable\":true}");
         };
+    }
+
+    private ByteBuf put(Keys.Change change, long number) {
+        String value = change == Keys.Change.ALIAS ? Long.toString(number) : keys.value(number);
+        return post("/v3/kv/put", key(change, number) + ",\"value\":\"" + base64(value) + "\"}");
+    }
+
+    /** The beginning of a body. */
+    private static String key(Keys.Change change, long number) {
+        return "{\"key\":\"" + base64(Keys.model(number) + switch (change) {
+            case TAG -> "/tags/" + Keys.tag(number);
+            case VERSION -> "/versions/v" + number;
+            case ALIAS -> "/aliases/champion";
+        }) + "\"";
     }
 
     private static String base64(String text) {

@@ -2,9 +2,10 @@ package io.althing.chaos.bench;
 
 import java.util.SplittableRandom;
 
-/** The keys and values of a registry benchmark: 10,000 keys, values of 256 bytes that are different each time. */
+/** The keys and values of a registry benchmark: 10,000 tags of 500 models, with values of 256 bytes that are different each time. */
 public final class Keys {
     static final int COUNT = 10_000;
+    static final int MODELS = 500;
     static final int VALUE_BYTES = 256;
     private static final int NUMBER_DIGITS = 16;
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyz0123456789";
@@ -21,9 +22,28 @@ public final class Keys {
         tail = text.toString();
     }
 
-    /** The key of a request. */
-    public static String key(long number) {
-        return "k" + (100_000 + number % COUNT);
+    /** What a write changes. */
+    enum Change {
+        TAG, VERSION, ALIAS
+    }
+
+    /** Of ten mixed writes, eight set a tag, one registers a version and one moves an alias. All models get each kind. */
+    static Change mixed(long number) {
+        return switch ((int) ((number + number / MODELS) % 10)) {
+            case 0 -> Change.VERSION;
+            case 5 -> Change.ALIAS;
+            default -> Change.TAG;
+        };
+    }
+
+    /** The model that a request is about. */
+    static String model(long number) {
+        return "m" + (1000 + number % MODELS);
+    }
+
+    /** The key of its tag. */
+    static String tag(long number) {
+        return "k" + (100 + number % COUNT / MODELS);
     }
 
     /** The value that a request writes. */

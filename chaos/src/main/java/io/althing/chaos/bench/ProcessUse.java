@@ -9,7 +9,7 @@ import java.util.Collection;
  * What processes have used so far, as the kernel counts it.
  *
  * @param cpuSeconds user and system time of all their threads
- * @param residentBytes their resident memory now
+ * @param residentBytes their resident memory now; a page that several processes share counts in equal parts (PSS)
  * @see <a href="https://man7.org/linux/man-pages/man5/proc_pid_stat.5.html">proc_pid_stat(5)</a>
  */
 record ProcessUse(double cpuSeconds, long residentBytes) {
@@ -26,7 +26,7 @@ record ProcessUse(double cpuSeconds, long residentBytes) {
         for (long pid : pids) {
             Path proc = Path.of("/proc", Long.toString(pid));
             cpu += cpuSeconds(Files.readString(proc.resolve("stat")));
-            resident += resident(proc.resolve("status"));
+            resident += resident(proc.resolve("smaps_rollup"));
         }
         return new ProcessUse(cpu, resident);
     }
@@ -37,8 +37,8 @@ record ProcessUse(double cpuSeconds, long residentBytes) {
         return (Long.parseLong(fields[USER_TIME]) + Long.parseLong(fields[SYSTEM_TIME])) / TICKS_PER_SECOND;
     }
 
-    private static long resident(Path status) throws IOException {
-        return Files.readAllLines(status).stream().filter(line -> line.startsWith("VmRSS:"))
+    private static long resident(Path rollup) throws IOException {
+        return Files.readAllLines(rollup).stream().filter(line -> line.startsWith("Pss:"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) * KIB).findFirst().orElse(0);
     }
 }

@@ -1,5 +1,6 @@
 package io.althing.chaos.bench;
 
+import java.util.stream.Stream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,17 +68,18 @@ final class RegistryBench {
         return order;
     }
 
-    /** Also writes every key, so that no later read misses. */
+    /** Also writes every key, so that no later read misses. Each kind of request that is measured gets an equal part of the time. */
     private void warmUp(Contender contender, LoadGenerator generator) throws IOException, InterruptedException {
+        List<Cell> loads = Stream.concat(Stream.of(BenchOperation.WRITE), cells.stream().map(Cell::operation))
+                .distinct().map(operation -> new Cell(operation, WARM_UP_CONNECTIONS)).toList();
+        var part = new Load.Window(SETTLING, plan.warmUp().dividedBy(loads.size()));
+        progress.accept(contender.name() + " warms up");
         long first = generator.next();
-        Duration part = plan.warmUp().dividedBy(2);
-        do {
-            progress.accept(contender.name() + " warms up");
-            measure(contender, new Cell(BenchOperation.WRITE, WARM_UP_CONNECTIONS), new Load.Window(SETTLING, part),
-                    generator);
-        } while (generator.next() - first < Keys.COUNT);
-        measure(contender, new Cell(BenchOperation.LINEARIZABLE_READ, WARM_UP_CONNECTIONS),
-                new Load.Window(SETTLING, part), generator);
+        for (Cell load : loads) {
+            do {
+                measure(contender, load, part, generator);
+            } while (generator.next() - first < Keys.COUNT);
+        }
     }
 
     private static Measurement measure(Contender contender, Cell cell, Load.Window window, LoadGenerator generator)

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param acknowledged how many writes were
  */
 record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBack.Tally audit, long acknowledged,
-        RegistryBench.Plan plan) {
+        RegistryBench.Plan plan, Optional<String> etcdVersion) {
     private static final String ALTHING = "althing";
     private static final String ETCD = "etcd";
 
@@ -31,10 +31,15 @@ record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBac
         return Optional.ofNullable(figures.get(ETCD)).map(byCell -> byCell.get(cell));
     }
 
+    /** Whether the figures count: the nodes refused nothing, and each write has one audit entry. */
+    boolean sound() {
+        return audit.exactlyOnce() && own().values().stream().allMatch(load -> load.failed() == 0);
+    }
+
     /** Prints it for people. */
     void print(PrintWriter out) {
         TextTable table = new TextTable("load × connections", "store", "per second", "range", "p50 ms", "p99 ms",
-                "server µs/op", "generator µs/op", "RSS MiB", "failed");
+                "server µs/op", "generator µs/op", "PSS MiB", "failed");
         figures.forEach((name, byCell) -> byCell.forEach((cell, f) -> table.row(cell, name,
                 number("%.0f", f.perSecond()), number("%.0f–%.0f", f.lowest(), f.highest()),
                 number("%.2f", f.p50Millis()), number("%.2f", f.p99Millis()), number("%.0f", f.serverMicros()),
@@ -45,7 +50,7 @@ record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBac
             printRatios(out);
         }
         out.println();
-        out.println(acknowledged + " acknowledged writes read back from the audit log: " + audit.missing()
+        out.println(acknowledged + " acknowledged tags and versions read back from the audit log: " + audit.missing()
                 + " without an entry, " + audit.repeated() + " with more than one.");
         out.println(number("Medians of %d runs of %.1f s each, A-B-B-A, sent to the leader; fsync on.",
                 2 * plan.rounds(), plan.measured().toMillis() / 1000.0));
@@ -55,11 +60,12 @@ record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBac
     }
 
     private void printRatios(PrintWriter out) {
-        TextTable table = new TextTable("althing ÷ etcd", "rate", "p99", "server CPU per operation");
+        TextTable table = new TextTable("althing ÷ etcd " + etcdVersion.orElse(""), "rate", "p99", "server CPU per operation", "memory");
         own().forEach((cell, own) -> rival(cell).ifPresent(other -> table.row(cell,
                 number("%.2f", own.perSecond() / other.perSecond()),
                 number("%.2f", own.p99Millis() / other.p99Millis()),
-                number("%.2f", own.serverMicros() / other.serverMicros()))));
+                number("%.2f", own.serverMicros() / other.serverMicros()),
+ number("%.2f", own.residentMib() / other.residentMib()))));
         table.print(out, "nothing was measured");
     }
 
@@ -71,6 +77,7 @@ record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBac
     ObjectNode json() {
         ObjectNode json = JsonNodes.object().put("benchmark", "registry").put("rounds", plan.rounds()).put("seconds",
                 plan.measured().toMillis() / 1000.0);
+        etcdVersion.ifPresent(version -> json.put("etcdVersion", version));
         ArrayNode loads = json.putArray("loads");
         own().forEach((cell, own) -> {
             ObjectNode load = loads.addObject().put("operation", cell.operation().label()).put("connections",

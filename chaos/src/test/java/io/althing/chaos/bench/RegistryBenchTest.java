@@ -2,6 +2,7 @@ package io.althing.chaos.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -120,7 +121,15 @@ class RegistryBenchTest {
     void values_have_256_bytes_and_differ_with_each_request() {
         Keys keys = new Keys(1);
         assertThat(keys.value(7)).hasSize(Keys.VALUE_BYTES).isNotEqualTo(keys.value(10_007));
-        assertThat(Keys.key(7)).isEqualTo(Keys.key(10_007)).isNotEqualTo(Keys.key(8));
+        }
+
+    @Test
+    void the_keys_are_spread_over_models_and_each_model_gets_each_kind_of_change() {
+        List<Long> numbers = LongStream.range(0, 2 * Keys.COUNT).boxed().toList();
+
+        assertThat(numbers.stream().map(n -> Keys.model(n) + Keys.tag(n)).distinct().count()).isEqualTo(Keys.COUNT);
+        assertThat(numbers.stream().map(n -> Keys.model(n) + Keys.mixed(n)).distinct().count())
+                .isEqualTo(3 * Keys.MODELS);
     }
 
     /** The test's server as a contender. */
