@@ -17,7 +17,7 @@ final class Attempts {
     private Attempts() {}
 
     static void by(RoutingContext context, Actor caller) {
-        context.put(CALLER, caller).put(ROUTE, context.currentRoute().getPath());
+        context.put(CALLER, caller);
     }
 
     static void at(RoutingContext context, String route) {

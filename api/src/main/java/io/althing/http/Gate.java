@@ -1,5 +1,6 @@
 package io.althing.http;
 
+import java.util.function.BiConsumer;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -23,9 +24,12 @@ final class Gate {
     private static final String READY = "/readyz";
 
     private final PathTree paths;
+    private final BiConsumer<RoutingContext, OperationSpec> described;
 
-    Gate(PathTree paths) {
+    /** @param described takes the requests that pass and that the document describes; the others go on in the router */
+    Gate(PathTree paths, BiConsumer<RoutingContext, OperationSpec> described) {
         this.paths = paths;
+        this.described = described;
     }
 
     /** Whether the operation that this request reached compares revisions. */
@@ -86,7 +90,7 @@ final class Gate {
             throw Problems.invalidField("If-None-Match",
                     "this replaces whatever is there; leave out If-None-Match").asException();
         }
-        context.next();
+        described.accept(context, spec);
     }
 
     private static boolean hasTags(HttpServerRequest request) {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param conditional whether it compares revisions ({@code If-Match})
  * @param creates whether it answers 201; such an operation replaces nothing
  */
-record OperationSpec(Set<String> queries, Set<String> takes, Set<String> gives, boolean conditional, boolean creates) {
+record OperationSpec(String id, Set<String> queries, Set<String> takes, Set<String> gives, boolean conditional, boolean creates) {
     /** Load balancers and scrapers ask these with all sorts of Accept headers; an answer is worth more to them than its form. */
     private static final String ANY_FORM = "node";
 
@@ -37,7 +37,7 @@ record OperationSpec(Set<String> queries, Set<String> takes, Set<String> gives, 
         }
         Set<String> takes = new TreeSet<>();
         Optional.ofNullable(operation.getJsonObject("requestBody")).ifPresent(body -> types(body).forEach(takes::add));
-        return new OperationSpec(queries, takes, gives, conditional,
+        return new OperationSpec(operation.getString("operationId"), queries, takes, gives, conditional,
                 operation.getJsonObject("responses").containsKey("201"));
     }
 

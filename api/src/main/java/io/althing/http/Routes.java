@@ -1,5 +1,8 @@
 package io.althing.http;
 
+import io.vertx.core.internal.net.RFC3986;
+import java.util.HashMap;
+import java.util.Map;
 import io.althing.registry.values.Actor;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.security.Pseudonym;
@@ -38,12 +41,20 @@ public final class Routes {
     private final Call.Serving serving;
     private final ApiContext api;
     private final Contract contract;
-    private final Set<String> bound = new HashSet<>();
+    private final Map<String, Bound> operations = new HashMap<>();
     private final List<Bound> routes = new ArrayList<>();
     private final LogThrottle denials = new LogThrottle(System::nanoTime);
 
     /** A path in Vert.x's form, and what answers there. */
-    private record Bound(HttpMethod method, String path, Handler<RoutingContext> handler) {}
+    private record Bound(HttpMethod method, String path, Handler<RoutingContext> handler)
+            implements
+                Handler<RoutingContext> {
+        @Override
+        public void handle(RoutingContext context) {
+            Attempts.at(context, path);
+            handler.handle(context);
+        }
+    }
 
     Routes(Contract contract, Call.Serving serving) {
         this.serving = serving;
@@ -54,26 +65,28 @@ public final class Routes {
     /** Binds an operation of the document. */
     public void operation(String id, OperationHandler operation) {
         Contract.Place place = contract.place(id);
-        bound.add(id);
-        if (place.takesBody()) {
-            CallerLimits.Kind kind = CallerLimits.Kind.of(id);
-            stream(place.method(), place.path(), context -> actor(context).ifPresent(actor -> {
-                if (actor.kind() == Actor.Kind.ANONYMOUS) {
-                    send(context, Problems.anonymous());
-                } else if (admitted(context, actor, kind)) {
-                    collect(context, api.settings().maxBodyBytes(), actor, kind, operation);
-                }
-            }));
-        } else {
-            plain(place.method(), place.path(), operation);
-        }
+        operations.put(id, new Bound(place.method(), place.path(),
+                place.takesBody() ? withBody(CallerLimits.Kind.of(id), operation) : withoutBody(operation)));
+    }
+
+    private Handler<RoutingContext> withBody(CallerLimits.Kind kind, OperationHandler operation) {
+        return context -> actor(context).ifPresent(actor -> {
+            if (actor.kind() == Actor.Kind.ANONYMOUS) {
+                send(context, Problems.anonymous());
+            } else if (admitted(context, actor, kind)) {
+                collect(context, api.settings().maxBodyBytes(), actor, kind, operation);
+            }
+        });
+    }
+
+    private Handler<RoutingContext> withoutBody(OperationHandler operation) {
+        return context -> actor(context).filter(actor -> admits(context, actor))
+                .ifPresent(actor -> answer(context, actor, operation));
     }
 
     /** Binds an operation outside the document. The path may end in {@code *}. */
     public void plain(HttpMethod method, String path, OperationHandler operation) {
-        stream(method, path,
-                context -> actor(context).filter(actor -> admits(context, actor))
-                        .ifPresent(actor -> answer(context, actor, operation)));
+        stream(method, path, withoutBody(operation));
     }
 
     /** Binds an operation outside the document that takes its body as it is, up to so many bytes, from anybody whose token is not wrong. */
@@ -294,25 +307,43 @@ public final class Routes {
     }
 
     Router build(Vertx vertx, Connections connections) {
-        List<String> unbound = contract.operations().stream().filter(id -> !bound.contains(id)).sorted().toList();
+        List<String> unbound = contract.operations().stream().filter(id -> !operations.containsKey(id)).sorted().toList();
         if (!unbound.isEmpty()) {
             throw new IllegalStateException("the OpenAPI document has operations that nothing implements: " + unbound);
         }
         Router router = Router.router(vertx);
-        var gate = new Gate(contract.paths());
+        var gate = new Gate(contract.paths(), this::dispatch);
         router.route().handler(context -> {
             connections.begin(context);
             Unexpected.answerWith(fault -> fail(context, fault));
             gate.pass(context);
         }).failureHandler(context -> send(context, Failures.problem(context)));
         routes.stream().sorted(Comparator.comparing(route -> rank(route.path()))).forEach(each -> {
-            Route route = router.route(each.method(), each.path()).handler(each.handler());
+            Route route = router.route(each.method(), each.path()).handler(each);
             if (each.method().equals(HttpMethod.GET)) {
                 Gate.likeGet(each.path()).forEach(route::method);
             }
         });
         router.errorHandler(404, context -> send(context, Problems.noSuchPath(context.request().path())));
         return router;
+    }
+
+    /** The gate has found the operation, so the router need not try its patterns one by one. */
+    private void dispatch(RoutingContext context, OperationSpec spec) {
+        Bound operation = operations.get(spec.id());
+        if (operation == null) {
+            context.next();
+            return;
+        }
+        String[] names = operation.path().split("/", -1);
+        String[] segments = context.normalizedPath().split("/", -1);
+        for (int i = 0; i < names.length; i++) {
+            if (names[i].startsWith(":")) {
+                context.pathParams().put(names[i].substring(1), RFC3986.decodeURIComponent(segments[i], false));
+            }
+        }
+        context.request().routed(operation.path());
+        operation.handle(context);
     }
 
     /** The router tries paths in this order: the API before the console's many pages, and a name before a parameter or the rest of the path. */
@@ -328,9 +359,10 @@ public final class Routes {
                 }).onFailure(failure -> fail(context, failure));
     }
 
-    /** Fails with 401 if the caller wants a change, and whoever vouches for the token refuses it by now. */
+    /** Fails with 401 if the caller wants a change, and whoever vouches for the token refuses it by now. For an issued one, the registry tells. */
     private Future<Void> confirmed(RoutingContext context) {
-        return (isRead(context) ? Optional.<String>empty() : authorization(context.request()))
+        boolean asks = !isRead(context) && IssuedToken.of(context).digest().isEmpty();
+        return (asks ? authorization(context.request()) : Optional.<String>empty())
                 .flatMap(api.authenticator()::confirmation)
                 .map(heard -> Future.fromCompletionStage(heard, context.vertx().getOrCreateContext())
                         .<Void>compose(done -> authenticate(context) instanceof Judgement.Refused refused
