@@ -68,7 +68,7 @@ final class ForwardProcessor<R> implements RpcProcessor<ForwardRequest> {
             context.sendResponse(not(ForwardResponse.Outcome.REFUSED, objection.get()));
             return;
         }
-        var _ = ready.get().append(payload, request.getUrgent()).whenComplete(
+        var _ = ready.get().forwarded(payload, request.getUrgent()).whenComplete(
                 (outcome, failure) -> context.sendResponse(failure == null ? response(outcome) : unknown(failure)));
     }
 

@@ -259,11 +259,12 @@ final class RunningNode<R> {
         Proposer<R> proposer = new Proposer<>(node, appender, asking, codec,
                 new Proposer.Pulse(view, System::nanoTime, this::tickLater));
         Reader<R> reader = new Reader<>(node, within -> proposer.propose(new byte[0], true, within),
-                new Reader.Sources(view, applied, storage::membershipStable, executors.results(), System::nanoTime));
+                new Reader.Sources(view, applied, storage::membershipStable, executors.results(), System::nanoTime),
+ task -> later(Reader.MOST_WAITED, task));
         raft.set(new Raft<>(node, appender, proposer, reader, new MembershipChanges(node, identities, asking,
                 () -> {
                     var _ = appender.append(new byte[0], Appender.ANY_TERM);
-                }), new CommitNews(node, appender::moreFollow)));
+                }), new CommitNews(node, appender, task -> later(CommitNews.PAUSE, task))));
         var _ = executors.ticker().scheduleWithFixedDelay(this::compareClocks, 0,
                 ClusterClock.EVERY.toMillis(), TimeUnit.MILLISECONDS);
         long interval = config.settings().snapshots().interval().toMillis();

@@ -1,5 +1,7 @@
 package io.althing.raft.request;
 
+import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicInteger;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.OverloadException;
@@ -19,13 +21,14 @@ public final class Appender<R> {
     private final NodeView view;
     private final InstantSource clock;
     private final GroupCommit<R> groupCommit;
+    private final AtomicInteger awaited = new AtomicInteger();
 
     /** @param afterMostWaited as {@link GroupCommit} needs it */
     public Appender(Node node, NodeView view, InstantSource clock, Consumer<Runnable> afterMostWaited) {
         this.node = node;
         this.view = view;
         this.clock = clock;
-        this.groupCommit = new GroupCommit<>(payload -> append(payload, ANY_TERM), afterMostWaited);
+        this.groupCommit = new GroupCommit<>(payload -> task(payload, ANY_TERM), afterMostWaited);
     }
 
     /** Whether this node leads, as far as it knows. */
@@ -38,12 +41,31 @@ public final class Appender<R> {
         return urgent ? append(payload, ANY_TERM) : groupCommit.append(payload);
     }
 
+    /** The same for another node, which waits to apply it. */
+    public CompletableFuture<Outcome<R>> forwarded(byte[] payload, boolean urgent) {
+        return awaited(() -> append(payload, urgent));
+    }
+
+    /** Whether an entry is on its way that is urgent, or that came from another node. */
+    boolean awaitedElsewhere() {
+        return awaited.get() > 0;
+    }
+
+    private CompletableFuture<Outcome<R>> awaited(Supplier<CompletableFuture<Outcome<R>>> entry) {
+        awaited.incrementAndGet();
+        return entry.get().whenComplete((_, _) -> awaited.decrementAndGet());
+    }
+
     /** Whether more entries follow as soon as those on their way have arrived. */
-    public boolean moreFollow() {
+    boolean moreFollow() {
         return groupCommit.gather();
     }
 
     public CompletableFuture<Outcome<R>> append(byte[] payload, long expectedTerm) {
+        return awaited(() -> task(payload, expectedTerm));
+    }
+
+    private CompletableFuture<Outcome<R>> task(byte[] payload, long expectedTerm) {
         ProposalClosure<R> closure = new ProposalClosure<>();
         if (view.fenced()) {
             return CompletableFuture

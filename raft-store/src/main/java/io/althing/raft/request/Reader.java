@@ -1,5 +1,6 @@
 package io.althing.raft.request;
 
+import java.util.function.Consumer;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import io.althing.raft.machine.AppliedIndex;
@@ -24,21 +25,24 @@ import java.util.function.LongSupplier;
  * Finds a point in the log at which a local read is linearizable: by asking the leader, which asks a quorum; if that fails, once more;
  * if that fails too, or while membership changes, by writing a barrier and waiting until it is applied here.
  *
- * <p>Reads that arrive while the thread for results is busy share one question, which is asked after all of them have begun.
+ * <p>Reads that arrive while a question is on its way share the next, which is asked after all of them have begun.
  */
 public final class Reader<R> {
+    /** How long a read waits for the answer to an earlier question, so that a read between distant regions takes little longer. */
+    public static final Duration MOST_WAITED = Duration.ofMillis(5);
+
     private static final byte[] NO_CONTEXT = {};
 
     private static final int QUORUM_TRIES = 2;
-    /** The next question travels while the rest of a larger group is answered. */
-    private static final int BETWEEN_QUESTIONS = 16;
+    
     private static final Duration MOST_BARRIER = Duration.ofSeconds(5);
 
     private final Node node;
     private final Barriers<Outcome.Applied<R>> barriers;
     private final Sources from;
-    private final AtomicInteger unanswered = new AtomicInteger();
-    private final List<Waiting> gathered = new ArrayList<>();
+    private final Consumer<Runnable> afterMostWaited;
+    private List<Waiting> gathering = new ArrayList<>();
+    private int unanswered;
 
     private record Waiting(CompletableFuture<ReadPoint> answer, long deadlineNanos) {}
 
@@ -48,8 +52,13 @@ public final class Reader<R> {
     public record Sources(NodeView view, AppliedIndex applied, BooleanSupplier membershipStable, Executor results,
             LongSupplier nanos) {}
 
-    /** @param barrier writes an empty entry within the given time */
-    public Reader(Node node, Function<Duration, CompletableFuture<Outcome.Applied<R>>> barrier, Sources from) {
+    /**
+     * @param barrier writes an empty entry within the given time
+     * @param afterMostWaited runs a task when {@link #MOST_WAITED} is over
+     */
+    public Reader(Node node, Function<Duration, CompletableFuture<Outcome.Applied<R>>> barrier, Sources from,
+            Consumer<Runnable> afterMostWaited) {
+        this.afterMostWaited = afterMostWaited;
         this.node = node;
         this.barriers = new Barriers<>(() -> barrier.apply(MOST_BARRIER));
         this.from = from;
@@ -57,34 +66,47 @@ public final class Reader<R> {
 
     public CompletableFuture<ReadPoint> readPoint(Duration timeout) {
         var read = new Waiting(new CompletableFuture<>(), from.nanos.getAsLong() + timeout.toNanos());
-        if (unanswered.get() == 0) {
-            attempt(List.of(read), QUORUM_TRIES);
-        } else if (beginsGroup(read)) {
-            try {
-                from.results.execute(this::askForGroup);
-            } catch (RejectedExecutionException e) {
-                stopping(takeGroup(), e);
-            }
+        List<Waiting> group;
+        boolean first;
+        boolean stays;
+        synchronized (this) {
+            group = gathering;
+            first = group.isEmpty();
+            group.add(read);
+            stays = unanswered > 0;
+        }
+        if (!stays) {
+            ask(group);
+        } else if (first) {
+            afterMostWaited.accept(() -> ask(group));
         }
         return read.answer.thenCompose(this::unlessFenced);
     }
 
-    private void askForGroup() {
-        List<Waiting> group = takeGroup();
-        if (!group.isEmpty()) {
-            attempt(group, QUORUM_TRIES);
+    /** Does nothing if the group is empty, or has been asked for. */
+    @SuppressWarnings("ReferenceEquality")
+    private void ask(List<Waiting> group) {
+        synchronized (this) {
+            if (group != gathering || group.isEmpty()) {
+                return;
+            }
+            gathering = new ArrayList<>();
         }
+        attempt(group, QUORUM_TRIES);
     }
 
-    private synchronized boolean beginsGroup(Waiting read) {
-        gathered.add(read);
-        return gathered.size() == 1;
+    private synchronized void asking() {
+        unanswered++;
     }
 
-    private synchronized List<Waiting> takeGroup() {
-        List<Waiting> group = List.copyOf(gathered);
-        gathered.clear();
-        return group;
+    /** A question has ended, however: the next one leaves. */
+    private void ended() {
+        List<Waiting> next;
+        synchronized (this) {
+            unanswered--;
+            next = gathering;
+        }
+        ask(next);
     }
 
     private void attempt(List<Waiting> reads, int quorumTries) {
@@ -94,7 +116,7 @@ public final class Reader<R> {
         }
         long leftMillis = reads.stream().mapToLong(read -> remaining(read.deadlineNanos).toMillis()).min()
                 .orElseThrow();
-        unanswered.incrementAndGet();
+        asking();
         try {
             node.readIndex(NO_CONTEXT, new ReadIndexClosure(Math.max(1, leftMillis / 4)) {
                 @Override
@@ -114,18 +136,15 @@ public final class Reader<R> {
 
     /** After a failure each read goes on alone, with its own deadline. */
     private void answered(List<Waiting> reads, Optional<Long> index, int quorumTries) {
-        int done = 0;
+        ended();
         for (Waiting read : reads) {
-            if (++done % BETWEEN_QUESTIONS == 0) {
-                askForGroup();
-            }
             index.ifPresentOrElse(at -> read.answer.complete(new ReadPoint(at, from.view.term())),
                     () -> attempt(List.of(read), quorumTries - 1));
         }
-        unanswered.decrementAndGet();
     }
 
-    private static void stopping(List<Waiting> reads, RuntimeException cause) {
+    private void stopping(List<Waiting> reads, RuntimeException cause) {
+        ended();
         reads.forEach(read -> read.answer
                 .completeExceptionally(new ProposeFailure.Stopped("the node is stopping: " + cause.getMessage())));
     }
