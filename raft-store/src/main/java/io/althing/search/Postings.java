@@ -1,5 +1,6 @@
 package io.althing.search;
 
+import java.util.stream.IntStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -43,8 +44,10 @@ final class Postings {
 
     /** Packs the pairs, which are sorted; repeated ones count once. */
     static byte[] encode(long[] sorted) {
-        long[] pairs = Arrays.stream(sorted).distinct().toArray();
-        int terms = (int) Arrays.stream(pairs).map(pair -> pair >>> 8).distinct().count();
+        long[] pairs = IntStream.range(0, sorted.length).filter(i -> i == 0 || sorted[i] != sorted[i - 1])
+                .mapToLong(i -> sorted[i]).toArray();
+        int terms = (int) IntStream.range(0, pairs.length).filter(i -> i == 0 || hash(pairs[i]) != hash(pairs[i - 1]))
+                .count();
         var out = ByteBuffer.allocate(Integer.BYTES + terms * (Integer.BYTES + 1) + pairs.length);
         out.putInt(terms);
         int body = Integer.BYTES + terms * (Integer.BYTES + 1);

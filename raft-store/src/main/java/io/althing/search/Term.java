@@ -28,12 +28,6 @@ final class Term {
         return hash;
     }
 
-    static int[] of(Map<EntryField, Set<String>> fields) {
-        return fields.entrySet().stream()
-                .flatMapToInt(field -> field.getValue().stream().mapToInt(value -> hash(field.getKey(), value)))
-                .toArray();
-    }
-
     /** The terms an entry must have. */
     static int[] of(EntryFilter filter) {
         return filter.fields().entrySet().stream().mapToInt(field -> hash(field.getKey(), field.getValue()))

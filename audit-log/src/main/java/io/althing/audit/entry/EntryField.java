@@ -1,5 +1,7 @@
 package io.althing.audit.entry;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
 import io.althing.audit.json.Json;
 import io.althing.audit.json.UtcTimes;
 import java.time.Instant;
@@ -67,38 +69,21 @@ public enum EntryField {
         return Optional.empty();
     }
 
-    /** All values of all fields in an entry; fields without a value are left out. */
-    public static Map<EntryField, Set<String>> valuesIn(Json entry) {
+    /** The values that {@link #forEach} finds; fields without a value are left out. */
+    public static Map<EntryField, Set<String>> valuesIn(Json entry, RolloutSubjects subjects) {
         var found = new EnumMap<EntryField, Set<String>>(EntryField.class);
-        if (entry instanceof Json.JObject object) {
-            named(object, ON_TOP, found);
-            if (object.fields().get("actor") instanceof Json.JObject actor) {
-                named(actor, OF_ACTOR, found);
-            }
-            if (object.fields().get("events") instanceof Json.JArray events) {
-                events.items().stream().filter(Json.JObject.class::isInstance)
-                        .map(Json.JObject.class::cast)
-                        .forEach(event -> named(event,
-                                RENAMES.getOrDefault(event.fields().getOrDefault("type", Json.string("")), OF_EVENT),
-                                found));
-            }
-            walk(object, found);
-        }
+        forEach(entry, subjects, (field, value) -> found.computeIfAbsent(field, _ -> new TreeSet<>()).add(value));
         return found;
     }
 
-    /** The values of an entry's fields, with the rollouts that its rollback votes are about, and the models and versions that its rollouts are about. */
-    public static Map<EntryField, Set<String>> valuesIn(Json entry, RolloutSubjects subjects) {
-        Map<EntryField, Set<String>> found = valuesIn(entry);
-        rollbackVotes(entry, rollbackVote -> subjects.rolloutOf(rollbackVote)
-                .ifPresent(rollout -> found.computeIfAbsent(ROLLOUT, f -> new TreeSet<>()).add(rollout)));
-        for (String rollout : found.getOrDefault(ROLLOUT, Set.of())) {
-            subjects.of(rollout).ifPresent(subject -> {
-                found.computeIfAbsent(MODEL, f -> new TreeSet<>()).add(subject.model());
-                found.computeIfAbsent(VERSION, f -> new TreeSet<>()).add(subject.version());
-            });
+    /**
+     * Tells the values of an entry's fields, some of them repeatedly, with the rollouts that its rollback votes are about, and the models and
+     * versions that its rollouts are about.
+     */
+    public static void forEach(Json entry, RolloutSubjects subjects, BiConsumer<EntryField, String> each) {
+        if (entry instanceof Json.JObject object) {
+            new Finder(subjects, each).entry(object);
         }
-        return found;
     }
 
     /** The {@code time} of an entry, if it has one that is a time in UTC. */
@@ -116,48 +101,62 @@ public enum EntryField {
         }
     }
 
-    private static void walk(Json json, Map<EntryField, Set<String>> found) {
-        if (json instanceof Json.JObject object) {
-            named(object, ANYWHERE, found);
-            object.fields().forEach((name, value) -> {
-                if (!(value instanceof Json.JObject && CHOSEN_KEYS.contains(name))) {
-                    walk(value, found);
-                }
-            });
-        } else if (json instanceof Json.JArray array) {
-            array.items().forEach(item -> walk(item, found));
-        }
-    }
-
-    private static void rollbackVotes(Json json, Consumer<String> found) {
-        if (json instanceof Json.JObject object) {
-            if (object.fields().get("rollbackVote") instanceof Json.JString rollbackVote) {
-                found.accept(rollbackVote.value());
+    private record Finder(RolloutSubjects subjects, BiConsumer<EntryField, String> each) {
+        void entry(Json.JObject entry) {
+            named(entry, ON_TOP);
+            if (entry.fields().get("actor") instanceof Json.JObject actor) {
+                named(actor, OF_ACTOR);
             }
-            object.fields().forEach((name, value) -> rollbackVotes(value, found));
-        } else if (json instanceof Json.JArray array) {
-            array.items().forEach(item -> rollbackVotes(item, found));
+            if (entry.fields().get("events") instanceof Json.JArray events) {
+                for (Json item : events.items()) {
+                    if (item instanceof Json.JObject event) {
+                        named(event, RENAMES.getOrDefault(event.fields().getOrDefault("type", Json.string("")), OF_EVENT));
+                    }
+                }
+            }
+            walk(entry);
         }
-    }
 
-    private static void named(Json.JObject object, Map<String, EntryField> names, Map<EntryField, Set<String>> found) {
-        object.fields().forEach((name, value) -> {
-            EntryField field = names.get(name);
+        private void named(Json.JObject object, Map<String, EntryField> names) {
+            names.forEach((name, field) -> take(field, object.fields().get(name)));
+        }
+
+        private void walk(Json json) {
+            if (json instanceof Json.JObject object) {
+                object.fields().forEach(this::member);
+            } else if (json instanceof Json.JArray array) {
+                array.items().forEach(this::walk);
+            }
+        }
+
+        private void member(String name, Json value) {
+            EntryField field = ANYWHERE.get(name);
             if (field != null) {
-                take(field, value, found);
+                take(field, value);
+            } else if (name.equals("rollbackVote") && value instanceof Json.JString vote) {
+                subjects.rolloutOf(vote.value()).ifPresent(rollout -> found(ROLLOUT, rollout));
             }
-        });
-    }
+            if (!(value instanceof Json.JObject && CHOSEN_KEYS.contains(name))) {
+                walk(value);
+            }
+        }
 
-    private static void take(EntryField field, Json value, Map<EntryField, Set<String>> found) {
-        if (value instanceof Json.JString string) {
-            found.computeIfAbsent(field, f -> new TreeSet<>()).add(string.value());
-        } else if (value instanceof Json.JArray array) {
-            array.items().forEach(item -> {
-                if (item instanceof Json.JString) {
-                    take(field, item, found);
-                }
-            });
+        private void take(EntryField field, @Nullable Json value) {
+            if (value instanceof Json.JString string) {
+                found(field, string.value());
+            } else if (value instanceof Json.JArray array) {
+                array.items().stream().filter(Json.JString.class::isInstance).forEach(item -> take(field, item));
+            }
+        }
+
+        private void found(EntryField field, String value) {
+            each.accept(field, value);
+            if (field == ROLLOUT) {
+                subjects.of(value).ifPresent(subject -> {
+                    each.accept(MODEL, subject.model());
+                    each.accept(VERSION, subject.version());
+                });
+            }
         }
     }
 }
