@@ -31,8 +31,6 @@ import java.util.function.Supplier;
 
 /** One request on its way through a resource: what was sent, by whom, and the registry on that caller's behalf. One event loop. */
 public final class Call {
-    /** Judges what no region signs. */
-
     private final RoutingContext context;
     private final ApiContext api;
     private final Meters meters;
@@ -191,8 +189,8 @@ public final class Call {
     }
 
     /**
-     * Comes before every change: fails with 401 if the caller's token was revoked before now, even if this node has not applied that yet. For an
-     * issued token it takes a quorum, once in a request.
+     * Comes before a change outside the registry: fails with 401 if the caller's token was revoked before now, even if this node has not applied
+     * that yet. For an issued token it takes a quorum, once in a request. A proposal needs none of this: it names the token to the registry.
      */
     public Future<Void> confirmCaller() {
         return confirmed
@@ -213,7 +211,7 @@ public final class Call {
     }
 
     private Future<Boolean> foresee(Command command, Optional<Long> revision) {
-        var proposal = new Proposal(requestId(), actor, api.node(), revision, command);
+        Proposal proposal = proposal(requestId(), revision, command);
         return read(state -> foreseen(state, proposal)).compose(read -> {
             if (read.value().orElse(null) instanceof Outcome.Rejected rejected) {
                 return conditions.otherwise(new Receipt(0, Optional.empty(), Optional.of(rejected.rejection()), false))
@@ -240,19 +238,27 @@ public final class Call {
             throw Problems.anonymous().asException();
         }
         Attempts.of(context, command);
-        return propose(new Proposal(id, actor, api.node(), revision.get(), command), id,
-                stateDecidesRights(command));
+        return propose(proposal(id, revision.get(), command), id);
     }
 
-    /** Tags are written often, so they are foreseen only where the caller is confirmed by a quorum anyway. */
-    private boolean stateDecidesRights(Command command) {
-        return actor.limits().isPresent() || command instanceof Command.ApproveRollout
-                || (!confirmed && (command instanceof Command.SetTag || command instanceof Command.DeleteTag));
+    private Proposal proposal(String id, Optional<Long> revision, Command command) {
+        return new Proposal(id, actor, api.node(), revision, command, token.digest());
+    }
+
+    /** Keeps out of the log what the caller's rights forbid. This node's own state tells which proposals are worth asking a quorum about. */
+    private Future<Void> admit(Proposal proposal) {
+        if (proposal.command() instanceof Command.ApproveRollout) {
+            return requirePermitted(proposal);
+        }
+        return actor.limits().isEmpty()
+                ? Future.succeededFuture()
+                : read(new Consistency.Local(), state -> Registry.forbidden(state, actor, proposal.command())).compose(
+                        here -> here.value().isEmpty() ? Future.succeededFuture() : requirePermitted(proposal));
     }
 
     /**
-     * Confirms the caller, and fails with 403 if its roles or limits forbid the proposal. A refusal by the registry would be remembered under the request's
-     * id, and repeated to the same caller with a wider token.
+     * Fails with 403 if the caller's roles or limits forbid the proposal. Unless the token is an issued one, a refusal by the registry would be
+     * remembered under the request's id, and repeated to the same caller with a wider token.
      */
     private Future<Void> requirePermitted(Proposal proposal) {
         return read(new Consistency.Linearizable(left()), state -> foreseen(state, proposal)).compose(read -> {
@@ -273,15 +279,12 @@ public final class Call {
 
     /**
      * Proposes on one revision and, if the present one is another that the caller allows, on that. Its id follows from the first, so that a
-     * repeated request takes the same way to the same result.
-     *
-     * @param foresee whether rights are checked before each proposal; the registry compares revisions before some rights
+     * repeated request takes the same way to the same result. Each is admitted by itself, since the registry compares revisions before some rights.
      */
-    private Future<Receipt> propose(Proposal proposal, String key, boolean foresee) {
-        Future<Void> admitted = foresee ? requirePermitted(proposal) : confirmCaller();
-        return admitted.compose(caller -> commit(proposal, key)).compose(receipt -> conditions.otherwise(receipt)
-                .map(present -> propose(new Proposal(Ulids.derived(proposal.requestId() + "\n" + present), actor,
-                        api.node(), Optional.of(present), proposal.command()), key, foresee))
+    private Future<Receipt> propose(Proposal proposal, String key) {
+        return admit(proposal).compose(_ -> commit(proposal, key)).compose(receipt -> conditions.otherwise(receipt)
+                .map(present -> propose(proposal(Ulids.derived(proposal.requestId() + "\n" + present),
+                        Optional.of(present), proposal.command()), key))
                 .orElseGet(() -> Future.succeededFuture(accepted(receipt))));
     }
 

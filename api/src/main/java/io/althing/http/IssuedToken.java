@@ -2,7 +2,6 @@ package io.althing.http;
 
 import io.althing.registry.RegistryState;
 import io.althing.registry.Table;
-import io.althing.registry.access.AccessToken;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Sha256;
 import io.althing.security.Authenticator.Judgement;
@@ -19,6 +18,7 @@ import java.util.Optional;
  */
 public record IssuedToken(Optional<Sha256> digest, Optional<Sha256> ofFile, Actor admitted) {
     private static final String KEY = "althing.issued-token";
+    private static final IssuedToken NONE = new IssuedToken(Optional.empty(), Optional.empty(), Actor.anonymous());
 
     static void keep(RoutingContext context, Judgement.Known caller) {
         context.put(KEY, new IssuedToken(caller.issued(), caller.ofFile(), caller.actor()));
@@ -26,7 +26,7 @@ public record IssuedToken(Optional<Sha256> digest, Optional<Sha256> ofFile, Acto
 
     /** Of a request whose caller was judged. */
     public static IssuedToken of(RoutingContext context) {
-        return context.get(KEY, new IssuedToken(Optional.empty(), Optional.empty(), Actor.anonymous()));
+        return context.get(KEY, NONE);
     }
 
     public boolean is(Sha256 other) {
@@ -35,8 +35,8 @@ public record IssuedToken(Optional<Sha256> digest, Optional<Sha256> ofFile, Acto
 
     /** Whether the state has revoked the token, or has it issued anew with another holder or other rights. */
     public boolean revokedIn(RegistryState state) {
-        return digest.filter(token -> state.get(Table.TOKENS, token.value()).map(AccessToken::actor)
-                .filter(admitted::equals).isEmpty()).isPresent()
+        return digest.filter(token -> state.get(Table.TOKENS, token.value())
+                .filter(issued -> issued.standsFor(admitted)).isEmpty()).isPresent()
                 || ofFile.flatMap(token -> state.get(Table.REVOKED_TOKENS, token.value())).isPresent();
     }
 

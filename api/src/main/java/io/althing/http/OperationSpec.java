@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param conditional whether it compares revisions ({@code If-Match})
  * @param creates whether it answers 201; such an operation replaces nothing
  */
-record OperationSpec(String id, Set<String> queries, Set<String> takes, Set<String> gives, boolean conditional, boolean creates) {
+record OperationSpec(String id, Set<String> queries, Set<String> takes, Set<String> gives, boolean conditional,
+        boolean creates) {
     /** Load balancers and scrapers ask these with all sorts of Accept headers; an answer is worth more to them than its form. */
     private static final String ANY_FORM = "node";
 

@@ -2,6 +2,7 @@ package io.althing.http;
 
 import io.althing.artifacts.ArtifactFailure;
 import io.althing.registry.Rejection;
+import io.althing.registry.refusal.AccessRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.store.StoreFailure;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
@@ -25,6 +26,8 @@ public final class Problems {
                     .with("expected", Long.toString(r.expected())).with("actual", Long.toString(r.actual()));
             case Rejection.RevisionRequired r ->
                 Problem.of("revision-required", 428, r.detail()).with("field", "If-Match");
+            case Rejection.NotPermitted r when r.is(AccessRefusal.TOKEN_UNKNOWN) ->
+                Problem.of("bad-token", 401, r.detail());
             case Rejection.NotPermitted r -> actor.kind() == Actor.Kind.ANONYMOUS
                     ? anonymous()
                     : Problem.of("not-permitted", 403, r.detail());

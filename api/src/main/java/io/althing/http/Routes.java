@@ -1,8 +1,5 @@
 package io.althing.http;
 
-import io.vertx.core.internal.net.RFC3986;
-import java.util.HashMap;
-import java.util.Map;
 import io.althing.registry.values.Actor;
 import io.althing.security.Authenticator.Judgement;
 import io.althing.security.Pseudonym;
@@ -16,13 +13,15 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.internal.net.RFC3986;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -307,7 +306,8 @@ public final class Routes {
     }
 
     Router build(Vertx vertx, Connections connections) {
-        List<String> unbound = contract.operations().stream().filter(id -> !operations.containsKey(id)).sorted().toList();
+        List<String> unbound = contract.operations().stream().filter(id -> !operations.containsKey(id)).sorted()
+                .toList();
         if (!unbound.isEmpty()) {
             throw new IllegalStateException("the OpenAPI document has operations that nothing implements: " + unbound);
         }

@@ -1,5 +1,6 @@
 package io.althing.security;
 
+import io.althing.registry.refusal.AccessRefusal;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.Sha256;
 import java.time.Instant;
@@ -103,8 +104,7 @@ public interface Authenticator {
          */
         record Refused(String detail) implements Judgement {
             /** Nobody is known by this token. */
-            public static final Refused UNKNOWN = new Refused(
-                    "no one here holds this token; check that it is one of this cluster's and was not revoked");
+            public static final Refused UNKNOWN = new Refused(AccessRefusal.TOKEN_UNKNOWN.wording());
         }
 
         /**

@@ -28,7 +28,7 @@ public class ProposalCodec {
 
     public byte[] encode(Proposal proposal) {
         return envelopes.encode(new Envelope(proposal.requestId(), proposal.actor(), proposal.node(),
-                proposal.expectedRevision(), Blob.of(commands.encode(proposal.command()))));
+                proposal.expectedRevision(), Blob.of(commands.encode(proposal.command())), proposal.token()));
     }
 
     /**
@@ -41,7 +41,7 @@ public class ProposalCodec {
         Envelope envelope = envelopes.decode(bytes);
         byte[] command = envelope.command().bytes();
         var proposal = new Proposal(envelope.requestId(), envelope.actor(), envelope.node(),
-                envelope.expectedRevision(), commands.decode(command));
+                envelope.expectedRevision(), commands.decode(command), envelope.token());
         return new Decoded(proposal, body(command, envelope.expectedRevision()));
     }
 

@@ -1,6 +1,8 @@
 package io.althing.registry;
 
 import io.althing.registry.values.Sha256;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,9 +13,32 @@ import java.util.Optional;
  */
 public record RequestMemory(Sha256 body, long index, Optional<Long> auditIndex, Optional<Rejection> rejection,
         long slot) {
-    /** Its place in the queue of things to forget. */
-    public record Slot(String key, long agreedMillis) {}
+    /**
+     * Requests of one agreed time that follow each other in the queue of things to forget. It lies at the place of the first.
+     *
+     * @param key of the first
+     */
+    public record Slot(String key, long agreedMillis, List<String> later) {
+        public Slot {
+            later = List.copyOf(later);
+        }
 
-    /** The queue's ends: {@code head} is the next to forget, {@code tail} the next free. */
-    public record Bounds(long head, long tail) {}
+        public int size() {
+            return 1 + later.size();
+        }
+
+        public Slot with(String next) {
+            List<String> all = new ArrayList<>(size());
+            all.addAll(later);
+            all.add(next);
+            return new Slot(key, agreedMillis, all);
+        }
+    }
+
+    /**
+     * The queue's ends, counted in requests: {@code head} is the next to forget, {@code tail} the next free.
+     *
+     * @param open the place of the slot that the next request may join
+     */
+    public record Bounds(long head, long tail, Optional<Long> open) {}
 }

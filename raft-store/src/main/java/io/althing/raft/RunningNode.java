@@ -260,7 +260,7 @@ final class RunningNode<R> {
                 new Proposer.Pulse(view, System::nanoTime, this::tickLater));
         Reader<R> reader = new Reader<>(node, within -> proposer.propose(new byte[0], true, within),
                 new Reader.Sources(view, applied, storage::membershipStable, executors.results(), System::nanoTime),
- task -> later(Reader.MOST_WAITED, task));
+                task -> later(Reader.MOST_WAITED, task));
         raft.set(new Raft<>(node, appender, proposer, reader, new MembershipChanges(node, identities, asking,
                 () -> {
                     var _ = appender.append(new byte[0], Appender.ANY_TERM);

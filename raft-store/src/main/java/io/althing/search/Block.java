@@ -25,7 +25,8 @@ record Block(long firstMillis, long lastMillis, Postings terms) {
         for (int place = 0; place < entries.size(); place++) {
             Json entry = parsed(entries.get(place));
             int at = place;
-            EntryField.forEach(entry, subjects, (field, value) -> pairs.add(Postings.pair(Term.hash(field, value), at)));
+            EntryField.forEach(entry, subjects,
+                    (field, value) -> pairs.add(Postings.pair(Term.hash(field, value), at)));
             Optional<Instant> time = EntryField.timeIn(entry);
             first = Math.min(first, time.map(Instant::toEpochMilli).orElse(Long.MIN_VALUE));
             last = Math.max(last, time.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE));

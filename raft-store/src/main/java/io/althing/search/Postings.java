@@ -1,9 +1,9 @@
 package io.althing.search;
 
-import java.util.stream.IntStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 
 /**
  * Which of 256 places each of many terms occurs in, packed into one value: the number of terms, their hashes in ascending unsigned order (4

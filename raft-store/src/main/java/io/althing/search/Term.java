@@ -2,8 +2,6 @@ package io.althing.search;
 
 import io.althing.audit.entry.EntryField;
 import io.althing.audit.entry.EntryFilter;
-import java.util.Map;
-import java.util.Set;
 
 /** Field and value as the 32 bits the index keeps of them: FNV-1a over the text, then the finalizer of MurmurHash3. */
 final class Term {

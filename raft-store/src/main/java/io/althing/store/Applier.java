@@ -36,6 +36,7 @@ import io.althing.store.state.ReadCache;
 import io.althing.store.state.RowCache;
 import io.althing.store.state.StoredState;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -205,10 +206,10 @@ public final class Applier {
                 results.add(Optional.empty());
                 continue;
             }
-            var one = new Application(batch, grown, record);
+            var one = new Application(batch, grown, record, reached);
             results.add(Optional.of(one.run()));
             grown = one.edge;
-            reached = new AppliedMark(record.index(), one.chained(reached));
+            reached = new AppliedMark(record.index(), one.chain.digest());
             passed.add(reached);
             if (batch.isFull()) {
                 break;
@@ -251,13 +252,15 @@ public final class Applier {
     private final class Application {
         private final BatchState batch;
         private final LogRecord record;
-        private final MessageDigest changes = Sha256.begin();
+        private final MessageDigest chain = Sha256.begin();
         private CompactRange edge;
 
-        Application(BatchState batch, CompactRange edge, LogRecord record) {
+        Application(BatchState batch, CompactRange edge, LogRecord record, AppliedMark before) {
             this.batch = batch;
             this.edge = edge;
             this.record = record;
+            chain.update(before.chain());
+            digest(record.index());
         }
 
         Result run() {
@@ -292,13 +295,18 @@ public final class Applier {
         }
 
         private Result answered(Evaluation judged, Applied at, Clock clock, String key) {
-            write(EncodedRow.of(batch, new StateDelta.Change<>(Table.CLOCK, Table.ONLY,
-                    Optional.of(new Clock(at.time(), clock.agreedMillis())))));
+            batch.hold(new StateDelta.Change<>(Table.CLOCK, Table.ONLY,
+                    Optional.of(new Clock(at.time(), clock.agreedMillis()))));
+            digest(at.time().toEpochMilli());
             for (EncodedRow<?> row : judged.rows()) {
                 if (!row.change().table().equals(Table.INDEX) && !row.change().table().equals(Table.INDEX_PROGRESS)) {
                     changed.add(row.change().table());
                 }
-                write(row);
+                row.write(batch);
+                // an audit entry holds the digest of its audited rows
+                if (judged.entry().isEmpty() || !row.change().table().audited()) {
+                    digest(row.key(), row.value());
+                }
             }
             Optional<Long> auditIndex = judged.entry().map(this::append);
             if (!judged.memory().isEmpty()) {
@@ -340,29 +348,20 @@ public final class Applier {
             return auditIndex;
         }
 
-        private void write(EncodedRow<?> row) {
-            row.write(batch);
-            digest(row.key(), row.value());
-        }
-
         /** A remembered refusal holds a sentence, which builds of equal rules may word differently. */
-        private void remember(EncodedRow<?> row) {
-            row.write(batch);
-            digest(row.key(), new byte[0]);
+        private void remember(StateDelta.Change<?> change) {
+            batch.hold(change);
+            chain.update(change.key().getBytes(StandardCharsets.UTF_8));
         }
 
         private void digest(byte[] key, byte[] value) {
-            changes.update(ByteBuffer.allocate(2 * Integer.BYTES).putInt(key.length).putInt(value.length).array());
-            changes.update(key);
-            changes.update(value);
+            digest((long) key.length << Integer.SIZE | value.length);
+            chain.update(key);
+            chain.update(value);
         }
 
-        byte[] chained(AppliedMark before) {
-            byte[] own = changes.digest();
-            MessageDigest chain = Sha256.begin();
-            chain.update(before.chain());
-            chain.update(ByteBuffer.allocate(Long.BYTES).putLong(record.index()).array());
-            return chain.digest(own);
+        private void digest(long number) {
+            chain.update(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.althing.store;
 
+import io.althing.registry.StateDelta;
 import io.althing.registry.command.Outcome;
 import io.althing.store.state.EncodedRow;
 import java.util.List;
@@ -12,4 +13,5 @@ import java.util.Optional;
  * @param entry its audit entry, if it has one
  * @param memory the rows by which the answer is remembered
  */
-record Evaluation(Outcome outcome, List<EncodedRow<?>> rows, Optional<byte[]> entry, List<EncodedRow<?>> memory) {}
+record Evaluation(Outcome outcome, List<EncodedRow<?>> rows, Optional<byte[]> entry,
+        List<StateDelta.Change<?>> memory) {}

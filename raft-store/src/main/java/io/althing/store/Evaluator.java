@@ -121,18 +121,26 @@ public final class Evaluator {
             return new Evaluation(outcome, List.of(), Optional.empty(), memory(outcome, false));
         }
 
-        private List<EncodedRow<?>> memory(Outcome outcome, boolean audited) {
-            if (proposal.command() instanceof Command.Tick) {
-                return List.of();
-            }
+        /** A refusal of an issued token, or of its rights, is not remembered: its holder may ask again with another. */
+        private List<StateDelta.Change<?>> memory(Outcome outcome, boolean audited) {
             Optional<Rejection> rejection = outcome instanceof Outcome.Rejected rejected
                     ? Optional.of(rejected.rejection())
                     : Optional.empty();
+            if (proposal.command() instanceof Command.Tick
+                    || (proposal.token().isPresent() && rejection.orElse(null) instanceof Rejection.NotPermitted)) {
+                return List.of();
+            }
             long agreed = batch.get(Table.CLOCK, Table.ONLY).map(Clock::agreedMillis).orElse(0L);
             var memory = new RequestMemory(decoded.body(), at.index(),
                     audited ? Optional.of(auditSize) : Optional.empty(),
                     rejection, 0);
-            return encoded(RequestLedger.remember(batch, RequestLedger.key(proposal), memory, agreed));
+            List<StateDelta.Change<?>> changes = RequestLedger.remember(batch, RequestLedger.key(proposal), memory,
+                    agreed);
+            if (rejection.isPresent()) {
+                // it quotes the caller: if it cannot be stored, that must show here and not when the batch is written
+                var _ = encoded(changes);
+            }
+            return changes;
         }
 
         private List<EncodedRow<?>> encoded(List<StateDelta.Change<?>> changes) {

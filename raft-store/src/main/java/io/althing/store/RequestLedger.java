@@ -2,6 +2,7 @@ package io.althing.store;
 
 import io.althing.registry.RegistryState;
 import io.althing.registry.RequestMemory;
+import io.althing.registry.RequestMemory.Slot;
 import io.althing.registry.StateDelta;
 import io.althing.registry.Table;
 import io.althing.registry.command.Proposal;
@@ -17,6 +18,8 @@ public final class RequestLedger {
     static final long KEEP_MILLIS = 86_400_000L;
     static final long KEEP_COUNT = 1_000_000L;
     private static final int FORGET_AT_ONCE = 2;
+    /** A slot is written once for each batch that adds to it. */
+    private static final int IN_A_SLOT = 16;
 
     private RequestLedger() {}
 
@@ -31,25 +34,42 @@ public final class RequestLedger {
 
     /** The rows that remember this answer and forget what is due. */
     static List<StateDelta.Change<?>> remember(RegistryState state, String key, RequestMemory memory, long agreed) {
-        var bounds = state.get(Table.REQUEST_BOUNDS, Table.ONLY).orElseGet(() -> new RequestMemory.Bounds(0, 0));
+        var bounds = state.get(Table.REQUEST_BOUNDS, Table.ONLY)
+                .orElseGet(() -> new RequestMemory.Bounds(0, 0, Optional.empty()));
+        Optional<Slot> joined = bounds.open().flatMap(open -> state.get(Table.REQUEST_QUEUE, Table.ordinal(open)))
+                .filter(slot -> slot.agreedMillis() == agreed && slot.size() < IN_A_SLOT).map(slot -> slot.with(key));
+        long open = joined.flatMap(_ -> bounds.open()).orElse(bounds.tail());
         var changes = new ArrayList<StateDelta.Change<?>>();
         changes.add(put(Table.REQUESTS, key, memory));
-        changes.add(put(Table.REQUEST_QUEUE, Table.ordinal(bounds.tail()), new RequestMemory.Slot(key, agreed)));
+        changes.add(put(Table.REQUEST_QUEUE, Table.ordinal(open),
+                joined.orElseGet(() -> new Slot(key, agreed, List.of()))));
+        long head = forget(state, bounds, agreed, changes);
+        changes.add(put(Table.REQUEST_BOUNDS, Table.ONLY,
+                new RequestMemory.Bounds(head, bounds.tail() + 1, Optional.of(open))));
+        return changes;
+    }
+
+    /** @return the new head */
+    private static long forget(RegistryState state, RequestMemory.Bounds bounds, long agreed,
+            List<StateDelta.Change<?>> changes) {
         long head = bounds.head();
         for (int i = 0; i < FORGET_AT_ONCE && head < bounds.tail(); i++) {
             String oldest = Table.ordinal(head);
-            Optional<RequestMemory.Slot> slot = state.get(Table.REQUEST_QUEUE, oldest);
-            boolean due = bounds.tail() + 1 - head > KEEP_COUNT
+            Optional<Slot> slot = state.get(Table.REQUEST_QUEUE, oldest);
+            long next = head + slot.map(Slot::size).orElse(1);
+            boolean due = bounds.tail() + 1 - next >= KEEP_COUNT
                     || slot.filter(s -> agreed - s.agreedMillis() > KEEP_MILLIS).isPresent();
             if (!due) {
                 break;
             }
-            slot.ifPresent(s -> changes.add(delete(Table.REQUESTS, s.key())));
+            slot.ifPresent(s -> {
+                changes.add(delete(Table.REQUESTS, s.key()));
+                s.later().forEach(key -> changes.add(delete(Table.REQUESTS, key)));
+            });
             changes.add(delete(Table.REQUEST_QUEUE, oldest));
-            head++;
+            head = next;
         }
-        changes.add(put(Table.REQUEST_BOUNDS, Table.ONLY, new RequestMemory.Bounds(head, bounds.tail() + 1)));
-        return changes;
+        return head;
     }
 
     private static <T> StateDelta.Change<T> put(Table<T> table, String key, T value) {

@@ -1,7 +1,5 @@
 package io.althing.audit.entry;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.BiConsumer;
 import io.althing.audit.json.Json;
 import io.althing.audit.json.UtcTimes;
 import java.time.Instant;
@@ -11,7 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What entries are looked up by. A field may have several values in one entry: a rollback in three regions is found under each of them.
@@ -110,7 +109,8 @@ public enum EntryField {
             if (entry.fields().get("events") instanceof Json.JArray events) {
                 for (Json item : events.items()) {
                     if (item instanceof Json.JObject event) {
-                        named(event, RENAMES.getOrDefault(event.fields().getOrDefault("type", Json.string("")), OF_EVENT));
+                        named(event,
+                                RENAMES.getOrDefault(event.fields().getOrDefault("type", Json.string("")), OF_EVENT));
                     }
                 }
             }

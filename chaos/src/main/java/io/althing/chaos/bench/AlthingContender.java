@@ -74,7 +74,8 @@ final class AlthingContender implements Contender {
         return switch (change) {
             case TAG -> send("PUT " + tag(number), number, "{\"value\":\"" + keys.value(number) + "\"}");
             case VERSION -> send("POST /v1/models/" + model + "/versions", number, "{\"version\":\"v" + number
-                    + "\",\"reference\":\"" + model + ":" + number + "\",\"description\":\"" + keys.value(number) + "\"}");
+                    + "\",\"reference\":\"" + model + ":" + number + "\",\"description\":\"" + keys.value(number)
+                    + "\"}");
             case ALIAS -> send("POST /api/2.0/mlflow/registered-models/alias", number,
                     "{\"name\":\"" + model + "\",\"alias\":\"champion\",\"version\":\"" + aliased(number) + "\"}");
         };

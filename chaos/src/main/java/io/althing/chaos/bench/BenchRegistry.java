@@ -1,6 +1,5 @@
 package io.althing.chaos.bench;
 
-import java.util.Optional;
 import io.althing.chaos.cluster.AuditReadBack;
 import io.althing.chaos.cluster.LoopbackCluster;
 import io.althing.chaos.cluster.NodeFiles;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;

@@ -1,6 +1,5 @@
 package io.althing.chaos.bench;
 
-import java.util.stream.Stream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Measures contenders in turn under the same loads, A-B-B-A, so that what the machine does besides meets both alike. Both run all the

@@ -60,12 +60,13 @@ record RegistryReport(Map<String, Map<Cell, BenchFigures>> figures, AuditReadBac
     }
 
     private void printRatios(PrintWriter out) {
-        TextTable table = new TextTable("althing ÷ etcd " + etcdVersion.orElse(""), "rate", "p99", "server CPU per operation", "memory");
+        TextTable table = new TextTable("althing ÷ etcd " + etcdVersion.orElse(""), "rate", "p99",
+                "server CPU per operation", "memory");
         own().forEach((cell, own) -> rival(cell).ifPresent(other -> table.row(cell,
                 number("%.2f", own.perSecond() / other.perSecond()),
                 number("%.2f", own.p99Millis() / other.p99Millis()),
                 number("%.2f", own.serverMicros() / other.serverMicros()),
- number("%.2f", own.residentMib() / other.residentMib()))));
+                number("%.2f", own.residentMib() / other.residentMib()))));
         table.print(out, "nothing was measured");
     }
 

@@ -2,7 +2,6 @@ package io.althing.chaos.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.LongStream;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -121,7 +121,7 @@ class RegistryBenchTest {
     void values_have_256_bytes_and_differ_with_each_request() {
         Keys keys = new Keys(1);
         assertThat(keys.value(7)).hasSize(Keys.VALUE_BYTES).isNotEqualTo(keys.value(10_007));
-        }
+    }
 
     @Test
     void the_keys_are_spread_over_models_and_each_model_gets_each_kind_of_change() {

@@ -1,5 +1,6 @@
 package io.althing.registry.rules;
 
+import io.althing.registry.Cause;
 import io.althing.registry.FeatureLevel;
 import io.althing.registry.MovedState;
 import io.althing.registry.RegistryState;
@@ -14,6 +15,7 @@ import io.althing.registry.command.Event;
 import io.althing.registry.command.Outcome;
 import io.althing.registry.command.Proposal;
 import io.althing.registry.command.RecordActivity;
+import io.althing.registry.refusal.AccessRefusal;
 import io.althing.registry.refusal.RequestRefusal;
 import io.althing.registry.region.Applied;
 import io.althing.registry.rules.catalog.CatalogDecisions;
@@ -125,7 +127,7 @@ public final class Registry {
     public Outcome decide(RegistryState stored, Proposal proposal, Applied at) {
         RegistryState state = MovedState.of(stored);
         Command command = proposal.command();
-        Optional<Rejection> forbidden = Bounds.refusal(proposal)
+        Optional<Rejection> forbidden = revoked(state, proposal).or(() -> Bounds.refusal(proposal))
                 .or(() -> CommandRules.forbidden(proposal.actor(), command));
         if (forbidden.isPresent()) {
             return DecisionContext.refuse(forbidden.get());
@@ -139,6 +141,16 @@ public final class Registry {
         }
         var context = new DecisionContext(state, proposal, at, signatures, Evolution::apply);
         return completed(context, Quotas.after(context, dispatch(context, command)));
+    }
+
+    /** The node that took the request may not have known yet that its token was revoked, or issued anew with other rights. */
+    private static Optional<Rejection> revoked(RegistryState state, Proposal proposal) {
+        return proposal.token()
+                .filter(digest -> state.get(Table.TOKENS, digest.value())
+                        .filter(token -> token.standsFor(proposal.actor())).isEmpty())
+                .map(_ -> new Rejection.NotPermitted(proposal.actor().id(),
+                        proposal.command().getClass().getSimpleName(),
+                        Cause.Refused.of(AccessRefusal.TOKEN_UNKNOWN)));
     }
 
     /** What would become of a request without a signature. Nothing is changed. */
@@ -159,8 +171,21 @@ public final class Registry {
     }
 
     private static Outcome completed(DecisionContext context, Outcome outcome) {
+        if (outcome instanceof Outcome.Accepted(List<Event> events) && events.size() == 1
+                && endsThere(events.getFirst())) {
+            return outcome;
+        }
         Outcome ended = SegmentRollbacks.after(context, Settlement.settle(context, outcome));
         return Alarms.after(context, Pointers.after(context, GovernedAlias.after(context, ended)));
+    }
+
+    /** The frequent events that no further rule follows up. */
+    private static boolean endsThere(Event event) {
+        return switch (event) {
+            case Event.TagSet tag -> !tag.key().equals(GovernedAlias.TAG);
+            case Event.TagDeleted _,Event.VersionRegistered _,Event.AliasMoved _ -> true;
+            default -> false;
+        };
     }
 
     private Outcome dispatch(DecisionContext context, Command command) {

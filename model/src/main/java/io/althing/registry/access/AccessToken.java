@@ -19,6 +19,11 @@ public record AccessToken(Sha256 sha256, String holder, Actor.Kind kind, List<Ac
         roles = List.copyOf(roles);
     }
 
+    /** Whether the token was issued to this caller, with these rights. */
+    public boolean standsFor(Actor caller) {
+        return caller.equals(caller.onBehalfOf().map(actor()::actingFor).orElseGet(this::actor));
+    }
+
     /** Who a request with this token comes from. */
     public Actor actor() {
         return new Actor(holder, kind, Optional.empty(), roles, "token", Optional.empty(), limits);

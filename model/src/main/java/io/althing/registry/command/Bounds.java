@@ -152,12 +152,7 @@ public final class Bounds {
         if (length > most) {
             return excess(length + " characters", RequestRefusal.TOO_MANY_CHARACTERS, most);
         }
-        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-            if (Character.getType(text.codePointAt(i)) == Character.SURROGATE) {
-                return excess("", RequestRefusal.HALF_A_CHARACTER);
-            }
-        }
-        return Optional.empty();
+        return Texts.isWhole(text) ? Optional.empty() : excess("", RequestRefusal.HALF_A_CHARACTER);
     }
 
     private static Optional<Excess> decimal(BigDecimal number, long most) {

@@ -9,6 +9,7 @@ public enum AccessRefusal implements Refusal {
     TIME_BACKWARDS("time does not run backwards"),
     REGION_WITHOUT_KEY("a region without a key could say nothing any more; give one, or two while one follows the other"),
     TOKEN_REVOKED("this token was revoked for good; make another one"),
+    TOKEN_UNKNOWN("no one here holds this token; check that it is one of this cluster's and was not revoked"),
     NO_HOLDER("say whose token it is, by a pseudonymous id"),
     HOLDER_KIND("only persons and services get tokens here; agents and nodes have theirs in files of their machine"),
     ROLE_NOT_GIVEN("a token gives the roles {0}, or none to read"),

@@ -12,6 +12,16 @@ public final class Texts {
                 .mapToObj(Character::toString).collect(Collectors.joining());
     }
 
+    /** Whether the text has no half character. */
+    public static boolean isWhole(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return text.codePoints().noneMatch(sign -> Character.getType(sign) == Character.SURROGATE);
+            }
+        }
+        return true;
+    }
+
     /** Characters as people and other languages count them. */
     public static int length(String text) {
         return text.codePointCount(0, text.length());

@@ -1,7 +1,5 @@
 package io.althing.raft.request;
 
-import java.util.function.Supplier;
-import java.util.concurrent.atomic.AtomicInteger;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.OverloadException;
@@ -11,7 +9,9 @@ import io.althing.raft.machine.ProposalClosure;
 import io.althing.raft.machine.ProposalClosure.Outcome;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Puts a stamped proposal into this node's log, if it leads. */
 public final class Appender<R> {

@@ -1,6 +1,5 @@
 package io.althing.raft.request;
 
-import java.util.function.Consumer;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import io.althing.raft.machine.AppliedIndex;
@@ -16,8 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -34,7 +33,7 @@ public final class Reader<R> {
     private static final byte[] NO_CONTEXT = {};
 
     private static final int QUORUM_TRIES = 2;
-    
+
     private static final Duration MOST_BARRIER = Duration.ofSeconds(5);
 
     private final Node node;

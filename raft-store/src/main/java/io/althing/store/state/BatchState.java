@@ -29,6 +29,7 @@ public final class BatchState implements RegistryState {
     private final RowCache cache;
     private final Map<RowCache.Slot, RowCache.Row> pending = new HashMap<>();
     private final Map<RowCache.Slot, RowCache.Row> read = new HashMap<>();
+    private final Map<RowCache.Slot, StateDelta.Change<?>> held = new HashMap<>();
     private long readBytes;
     private long changedBytes;
 
@@ -92,13 +93,24 @@ public final class BatchState implements RegistryState {
         boolean deleted = change.value().isEmpty();
         // ranges read a deleted row until the batch is written
         changedBytes += key.length + (deleted && change.table().audited() ? bytes(change).orElse(value) : value).length;
-        pending.put(RowCache.Slot.of(change.table(), change.key()),
-                new RowCache.Row(change.value(), deleted ? Optional.empty() : Optional.of(value)));
+        RowCache.Slot slot = RowCache.Slot.of(change.table(), change.key());
+        held.remove(slot);
+        pending.put(slot, new RowCache.Row(change.value(), deleted ? Optional.empty() : Optional.of(value)));
         if (deleted) {
             overlay.delete(key);
         } else {
             overlay.put(key, value);
         }
+    }
+
+    /**
+     * Changes a small row that most entries change. It is encoded once, with the batch, so it must have a stored form. Until then {@link #get}
+     * shows it, and ranges do not.
+     */
+    public void hold(StateDelta.Change<?> change) {
+        RowCache.Slot slot = RowCache.Slot.of(change.table(), change.key());
+        held.put(slot, change);
+        pending.put(slot, new RowCache.Row(change.value(), Optional.empty()));
     }
 
     public void put(byte[] key, byte[] value) {
@@ -110,6 +122,7 @@ public final class BatchState implements RegistryState {
     }
 
     public WriteSet toWriteSet() {
+        List.copyOf(held.values()).forEach(change -> EncodedRow.of(this, change).write(this));
         return overlay.toWriteSet();
     }
 

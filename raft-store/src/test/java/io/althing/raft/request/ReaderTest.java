@@ -3,13 +3,13 @@ package io.althing.raft.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.Status;
-import java.util.ArrayList;
-import java.util.List;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import io.althing.raft.machine.AppliedIndex;
 import io.althing.raft.machine.NodeView;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -39,7 +39,8 @@ class ReaderTest {
         ExecutorService results = Executors.newSingleThreadExecutor();
         results.shutdown();
         var reader = new Reader<String>(silent, within -> new CompletableFuture<>(),
-                new Reader.Sources(new NodeView(0), new AppliedIndex(), () -> true, results, System::nanoTime), _ -> {});
+                new Reader.Sources(new NodeView(0), new AppliedIndex(), () -> true, results, System::nanoTime),
+                _ -> {});
 
         assertThat(reader.readPoint(Duration.ofMillis(40))).failsWithin(Duration.ofSeconds(20)).withThrowableThat()
                 .withCauseInstanceOf(ProposeFailure.Stopped.class);

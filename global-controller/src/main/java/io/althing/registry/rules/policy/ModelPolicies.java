@@ -6,17 +6,17 @@ import io.althing.registry.Rollout;
 import io.althing.registry.Segment;
 import io.althing.registry.Table;
 import io.althing.registry.catalog.Tag;
+import io.althing.registry.policy.PolicyState;
 import io.althing.registry.policy.RegionPolicy;
-import io.althing.registry.rules.core.Presence;
 import io.althing.registry.values.Actor;
 import io.althing.registry.values.ModelName;
 import io.althing.registry.values.Region;
 import io.althing.registry.values.RolloutId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Which of a region's policies is for a model: the one that names it, else one of its tags, else the one whose pattern fits most of its name. */
 public final class ModelPolicies {
@@ -50,15 +50,21 @@ public final class ModelPolicies {
      * @param value empty without the tag
      */
     public static List<Region> laxer(RegistryState state, ModelName model, String key, Optional<String> value) {
-        ActivePolicies active = ActivePolicies.of(state);
-        Stream<RegionPolicy> files = Presence.all(state).stream()
-                .map(region -> Policies.region(state, active.policySet(), region));
-        return files.filter(all -> !all.forModels().isEmpty()).filter(all -> {
-            RegionPolicy.Gates now = at(all, choice(all, model, other -> tag(state, model, other))).gates();
-            RegionPolicy.Gates then = at(all,
-                    choice(all, model, other -> other.equals(key) ? value : tag(state, model, other))).gates();
-            return laxer(then, now);
-        }).map(RegionPolicy::region).toList();
+        long active = state.get(Table.POLICY_STATE, Table.ONLY).orElseGet(PolicyState::initial).active();
+        List<Region> laxer = new ArrayList<>();
+        state.get(Table.POLICY_SETS, Table.ordinal(active)).ifPresent(set -> set.files().forEach((region, file) -> state
+                .get(Table.PINNED_POLICIES, file.value())
+                .filter(all -> !all.forModels().isEmpty() && state.get(Table.REGIONS, region.value()).isPresent())
+                .filter(all -> laxer(
+                        gates(all, model, other -> other.equals(key) ? value : tag(state, model, other)),
+                        gates(all, model, other -> tag(state, model, other))))
+                .ifPresent(_ -> laxer.add(region))));
+        return laxer;
+    }
+
+    private static RegionPolicy.Gates gates(RegionPolicy all, ModelName model,
+            Function<String, Optional<String>> tags) {
+        return at(all, choice(all, model, tags)).gates();
     }
 
     /** Whether the gates want fewer approvals than the others, or those of a lesser role. */
